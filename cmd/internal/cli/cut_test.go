@@ -34,9 +34,9 @@ type cutCase struct {
 }
 
 func newCutCase(form, args string) cutCase {
-	words := strings.Fields(args)
-	d := draw{protocol: words[0], flags: map[string]string{}}
-	for pair := range slices.Chunk(words[1:], 2) {
+	protocol, flags, _ := strings.Cut(args, " --") // a path may have spaces
+	d := draw{protocol: protocol, flags: map[string]string{}}
+	for pair := range slices.Chunk(strings.Fields(flags), 2) {
 		d = d.with(strings.TrimPrefix(pair[0], "--"), pair[1])
 	}
 	return cutCase{form, d}

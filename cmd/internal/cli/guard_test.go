@@ -81,12 +81,15 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 				t.Fatal("cannot link to", input)
 			}
 			for _, output := range []string{input, soft, hard} {
-				args := strings.Fields(command + output)
+				args := strings.Fields(command)
+				args[len(args)-1] += output
 				want := input + " is an input and would be overwritten"
 				if updatesBaseline(command) {
 					want = "will not replace " + output
 				}
-				if r := clitest.Run(t, args...); r.Exit != cli.ExitUsage || !strings.Contains(r.Err, want) {
+				r := clitest.Run(t, args...)
+				unquoted := strings.ReplaceAll(r.Err, `"`, "") // a path with a space is quoted
+				if r.Exit != cli.ExitUsage || !strings.Contains(unquoted, want) {
 					t.Errorf("%s: exit %d: %s", args, r.Exit, r.Err)
 				}
 				unchanged(args...)

@@ -161,22 +161,22 @@ func TestRunTimeErrorIsShownFirst(t *testing.T) {
 func TestRunningOutOfTokensIsNoViolation(t *testing.T) {
 	tickets := clitest.WriteModel(t, clitest.TicketModel)
 	for _, c := range []struct {
-		args            string
+		file, faults    string
 		bounded, export cli.Exit
 	}{
-		{tickets + " --faults none", cli.ExitIncomplete, cli.ExitOK},
-		{tickets + " --faults crash", cli.ExitUnsafe, cli.ExitUnsafe},
-		{clitest.TextbookFile("redlock") + " --faults none", cli.ExitIncomplete, cli.ExitOK},
+		{tickets, "none", cli.ExitIncomplete, cli.ExitOK},
+		{tickets, "crash", cli.ExitUnsafe, cli.ExitUnsafe},
+		{clitest.TextbookFile("redlock"), "none", cli.ExitIncomplete, cli.ExitOK},
 	} {
-		args := strings.Fields(c.args)
+		args := []string{c.file, "--faults", c.faults}
 		for _, deadlock := range []string{"off", "stuck"} {
 			if got := clitest.Run(t, append([]string{"check", "--ranks", "off", "--deadlock", deadlock}, args...)...); got.Exit != c.bounded {
-				t.Errorf("%s --deadlock %s: %+v", c.args, deadlock, got)
+				t.Errorf("%s --deadlock %s: %+v", args, deadlock, got)
 			}
 		}
 		exported := clitest.Run(t, append([]string{"export"}, args...)...)
 		if got := clitest.Run(t, "check", clitest.WriteModel(t, exported.Out)); got.Exit != c.export {
-			t.Errorf("the export of %s: %+v", c.args, got)
+			t.Errorf("the export of %s: %+v", args, got)
 		}
 	}
 }

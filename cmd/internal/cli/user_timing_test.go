@@ -30,7 +30,11 @@ func (c timingCase) outcome() timingOutcome {
 
 func (c timingCase) check(t *testing.T, file string) {
 	t.Helper()
-	got := clitest.Run(t, strings.Fields(strings.ReplaceAll(c.args, "FILE", file))...)
+	args := strings.Fields(c.args)
+	for i, arg := range args {
+		args[i] = strings.ReplaceAll(arg, "FILE", file)
+	}
+	got := clitest.Run(t, args...)
 	text := strings.Join(strings.Fields(got.Out+got.Err), " ")
 	if got.Exit != c.exit || !strings.Contains(text, c.want) || c.not != "" && strings.Contains(text, c.not) {
 		t.Errorf("%s: want status %d with %q and without %q, got %d\n%s%s", c.args, c.exit, c.want, c.not, got.Exit, got.Out, got.Err)
