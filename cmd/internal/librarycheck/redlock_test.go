@@ -21,7 +21,7 @@ func TestRedlockAbstractions(t *testing.T) {
 		"--faults pause=1 --pauses after-check --extend owner", "--faults pause=1 --pauses after-check --extend reacquire",
 	} {
 		// The second row is the first with a violation.
-		if i > 0 && !effort.Includes(t, effort.Extended) || i > 1 && !effort.Includes(t, effort.Exhaustive) {
+		if i > 1 && !effort.Includes(t, effort.Exhaustive) {
 			break
 		}
 		t.Run(flags, func(t *testing.T) {
