@@ -241,11 +241,16 @@ func value[T any](b *tab, expression string) T {
 
 func awaited(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }
 
-// until waits for something to become true.
+func asUserGesture(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithUserGesture(true) }
+
+// until waits for something to become true. It avoids chromedp.Poll, which caches the
+// document's context, and just after a navigation may still have the previous one.
 func (b *tab) until(expression string) {
 	b.Helper()
-	var ok bool
-	poll := chromedp.Poll("Boolean("+expression+")", &ok, chromedp.WithPollingTimeout(patience), chromedp.WithPollingInterval(30*time.Millisecond))
+	script := fmt.Sprintf(`(async () => {
+		while (!(%s)) await new Promise((resume) => setTimeout(resume, 30));
+	})()`, expression)
+	poll := chromedp.Evaluate(script, nil, awaited, asUserGesture)
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if err := chromedp.Run(ctx, poll); err != nil {
