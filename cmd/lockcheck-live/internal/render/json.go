@@ -20,6 +20,7 @@ type (
 		LeaseMS    int64          `json:"lease_ms"`
 		Seconds    float64        `json:"seconds"`
 		Schedules  []string       `json:"schedules"`
+		NotReached []string       `json:"not_reached"`
 		Takeovers  int            `json:"takeovers"`
 		Retries    int            `json:"retries"`
 		Notes      []string       `json:"notes"`
@@ -51,7 +52,7 @@ func JSON(w io.Writer, r *Report) error {
 	result := jsonResult{
 		Schema: schema, Verdict: strings.ToLower(string(r.Verdict())), Command: r.Options.Command, Server: r.Server,
 		LeaseMS: r.Options.Lease.Milliseconds(), Seconds: float64(r.Elapsed.Milliseconds()) / 1000,
-		Schedules: names(r.Ran), Takeovers: r.Takeovers, Retries: r.Retries,
+		Schedules: names(r.Ran), NotReached: names(r.NotReached), Takeovers: r.Takeovers, Retries: r.Retries,
 		Notes: r.caveats(),
 	}
 	for _, f := range r.Findings {
