@@ -227,6 +227,27 @@ func TestEleventhReleaseFilesOpen(t *testing.T) {
 	}
 }
 
+func TestTwelfthReleaseFilesOpen(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	expect := inSamplesOf(t, "0.12.0")
+	const (
+		fenced = "check my-lock.murphi --fencing --faults pause --quiet"
+		table  = "compare my-lock.murphi --clients any --faults none,pause --baseline lockcheck-baseline.json"
+		jumps  = "compare redis,zkqueue --faults none --baseline clock-jump-baseline.json --clock-jump "
+	)
+	expect(0, fenced, fenced+" --workload rmw --reads fenced", table+" --fencing", jumps+"2s", "compare suite.yaml --baseline suite-baseline.json")
+	expect(1, fenced+" --index plain", fenced+" --workload rmw", table, jumps+"40s")
+	expect(1, "check my-heartbeat.murphi --quiet", "check my-ttl.murphi --quiet", "replay index-v2.json my-lock.murphi", "replay clock-jump.json")
+
+	noError(t, os.Mkdir("part", 0o755))
+	noError(t, os.Rename("part-observer.murphi", "part/observer.murphi"))
+	expect(0, fenced)
+
+	constantToken := bytes.Replace(fileContents(t, "my-lock.murphi"), []byte("version := version + 1;"), nil, 1)
+	noError(t, os.WriteFile("my-lock.murphi", constantToken, 0o644))
+	expect(1, fenced)
+}
+
 // keyPaths lists the keys of a JSON value at any depth, such as .fix.command.
 func keyPaths(prefix string, value any) (paths []string) {
 	switch value := value.(type) {
