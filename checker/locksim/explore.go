@@ -242,6 +242,7 @@ func (e *explorer) reportOverstay() {
 func (e *explorer) record(s schedule, w *World) {
 	e.Schedules++
 	e.hasTokens = e.hasTokens || w.token.client != nil
+	e.hidesExpiry = e.hidesExpiry || w.hidesExpiry
 	if w.takeover {
 		e.Takeovers++
 	}

@@ -215,6 +215,7 @@ func (w *World) updateRecord(n *Node, c *Client) (changed bool, harm string) {
 		}
 	}
 	n.record, w.recorded = after, true
+	w.hidesExpiry = w.hidesExpiry || after.Value != "" && after.Expires.IsZero()
 	w.updateOwners(c)
 	clear(w.polls)
 	return true, harm

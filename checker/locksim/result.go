@@ -19,6 +19,7 @@ type Result struct {
 	options      settings
 	test         string
 	hasTokens    bool
+	hidesExpiry  bool                // see World
 	slowRenewal  bool                // some schedule had a slow renewal and then a failing one
 	takeoverRace bool                // the workload deadHolder ran
 	extras       []workload          // that ran after the standard one
@@ -170,6 +171,9 @@ func (r *Result) String() string {
 	lines = append(lines, wrap("Bounds  ", r.options.bounds()))
 	if len(r.extras) > 0 {
 		lines = append(lines, wrap("Also    ", r.extraBounds()))
+	}
+	if r.hidesExpiry && verdict == "PASSED" && r.options.Replay == "" {
+		lines = append(lines, wrap("Untried ", lateTakeoverLimit))
 	}
 	for _, load := range workloads {
 		if cause := r.partial[load]; cause != "" {

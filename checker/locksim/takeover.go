@@ -5,6 +5,11 @@ import (
 	"slices"
 )
 
+// lateTakeoverLimit is what the races miss, because the rival retries as soon as a request is
+// delayed. A record with Expires needs no such schedule: any change to another's lease is a violation.
+const lateTakeoverLimit = "a late request that shortens the lease of a waiter that took over much later, " +
+	"as GETSET can if the value holds the expiry time; lockcheck-live tries that"
+
 // takeoverRaces runs the schedules in which A and B compete for a dead holder's lock. In the
 // other workloads a crash leaves only one waiter, so even a blind overwrite would pass.
 func (e *explorer) takeoverRaces() {

@@ -66,6 +66,16 @@ func deleteBlindly(ctx context.Context, l *rowLock, _, value string) error {
 	return compareAndDelete(ctx, l, anyone, value)
 }
 
+// getAndSet lets only one waiter win, but the loser replaces the winner's expiry time.
+func getAndSet(ctx context.Context, l *rowLock, old, value string) error {
+	var replaced string
+	_, err := l.update(ctx, "GETSET", anyone, func() { replaced, l.row.Value = l.row.Value, value })
+	if err == nil && replaced != old {
+		return errTaken
+	}
+	return err
+}
+
 func unfencedOptions() locksim.Options {
 	return locksim.Options{Lease: lease, Allow: []locksim.Property{locksim.NoStaleWrite}}
 }
@@ -150,4 +160,20 @@ func TestRaceWithoutATakeoverIsNoted(t *testing.T) {
 	})
 	o := locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Crash}}
 	wantText(t, locksim.Explore(t, o, sleepsThroughExpiry).String(), "PASSED", "only partly checked: neither waiter acquired")
+}
+
+func TestLateGetSet(t *testing.T) {
+	// With the expiry time from before its GET, a late response makes the loser's time an old one.
+	wantText(t, locksim.Explore(t, unfencedOptions(), expiryInValue(getAndSet)).String(), "mutual-exclusion is violated with 2 faults (crash, delay)")
+
+	// With a fresh one, both waiters have the same time in every schedule.
+	freshTime := func(ctx context.Context, l *rowLock, old, _ string) error {
+		return getAndSet(ctx, l, old, fmt.Sprint(time.Now().Add(lease).UnixNano(), " ", l.id))
+	}
+	const limit = "Untried a late request that shortens"
+	wantText(t, locksim.Explore(t, unfencedOptions(), expiryInValue(freshTime)).String(), "PASSED", limit)
+
+	if text := locksim.Explore(t, unfencedOptions(), setup()).String(); strings.Contains(text, limit) {
+		t.Errorf("the limit is stated for a lease that the server ends:\n%s", text)
+	}
 }

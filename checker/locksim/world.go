@@ -51,6 +51,7 @@ type World struct {
 	takeover bool
 
 	hasValidity bool          // Acquire has returned a time
+	hidesExpiry bool          // some record had no Expires, so waiters decide when it has expired
 	gaveUp      time.Duration // how long a client waited for a delayed message before it went on
 	token       grantedToken  // the highest that a rightful holder had
 	blocked     string        // where a call that never returns waits
