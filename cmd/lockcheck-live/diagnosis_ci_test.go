@@ -55,6 +55,12 @@ func TestTakeoverShowsBothWaiters(t *testing.T) {
 		`B is killed .* A's SET .* is delayed .* C has acquired.* A's late SET .* A has acquired`)
 }
 
+func TestLateTakeoverShowsTheShortenedLease(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, "--target redis --replay late-takeover.1:delay-request", goProgram(t, "expiring", "-takeover", "getset"), 1,
+		`B is killed .* A's GETSET .* is delayed.* C has acquired.* A's late GETSET .* D has acquired`)
+}
+
 func TestTakeoverWithoutDelaysIsUntried(t *testing.T) {
 	t.Parallel()
 	expectOutput(t, "--target redis --faults crash", goProgram(t, "expiring"), 0, "Untried .* a fault at `EVAL [^`]*` during acquire")

@@ -109,6 +109,8 @@ var expiringLocks = map[string]plantedCase{
 	"redis force":                {exclusion, "takeover.1:delay-request"},
 	"redis delete":               {exclusion, "takeover.1:delay-request"},
 	"redis assume-free":          {exclusion, "takeover.1:delay-response"},
+	"redis getset":               {wrongRelease, "crash,delay"},
+	"redis getset -retry 0.8":    {wrongRelease, "late-takeover.1:delay-request"},
 	"redis compare":              {quick: "crash,delay"},
 	"redis compare -watch":       {},
 	"postgres overwrite":         {exclusion, "crash,delay"},

@@ -32,6 +32,8 @@ func TestTenOfTen(t *testing.T) {
 		"late clean-up":             {redlockBugs, plantedRedlock, "cleanup-in-background -parallel"},
 		"needs every server":        {redlockBugs, plantedRedlock, "error-fails-attempt -parallel"},
 		"takeover on Redis":         {expiringLocks, plantedExpiring, "redis overwrite"},
+		"takeover with GETSET":      {expiringLocks, plantedExpiring, "redis getset"},
+		"correct takeover":          {expiringLocks, plantedExpiring, "redis compare"},
 		"takeover on PostgreSQL":    {expiringLocks, plantedExpiring, "postgres overwrite"},
 		"correct watchdog":          {correctLocks, plantedRedis, "correct watchdog"},
 		"correct notified waiter":   {correctLocks, plantedRedis, "correct none -notified"},

@@ -60,7 +60,7 @@ func (r *run) sendPunctualRival(a, b *client) bool {
 	c := r.clients[2]
 	r.acquire(c, acquiring)
 	if !r.awaitAttempt(c, a, nil) && r.now() > expiry+r.leases(0.15) {
-		r.inconclusive = lateProbe(a)
+		r.inconclusive = lateProbe(a, c)
 	}
 	r.observe(a, b)
 	r.observe(a, c)

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -23,6 +24,11 @@ type network struct {
 }
 
 func (n *network) hit() bool { return n.began != nil }
+
+// targetsAnswered reports whether the servers have responded to the requests that the fault hit.
+func (n *network) targetsAnswered() bool {
+	return !slices.ContainsFunc(n.targets[:], func(x *exchange) bool { return x != nil && x.response == nil })
+}
 
 // notice records a sign that a client's request has timed out.
 func (n *network) notice(r *run, c *client) {
@@ -59,6 +65,8 @@ func (r *run) route(c *client, p packet) {
 		p.Conn.Reset()
 		n.wasRefused = true
 	case p.stream.delayed && p.Request != s.fault.hitsResponse():
+		n.delayed = append(n.delayed, p)
+	case hit && s.phase == takingOverLate && p.Request: // or A would take over with a retry
 		n.delayed = append(n.delayed, p)
 	case hit && s.fault == partition, s.then == partition && n.second != nil:
 		n.cutOff = append(n.cutOff, p)
@@ -187,6 +195,9 @@ func (r *run) logFault(f fault, nodes nodeSet, x *exchange) *event {
 		text = response + " to A is lost, and the connection breaks"
 	case delayRequest:
 		text = request + " is delayed"
+		if r.schedule.phase == takingOverLate {
+			text += ", as are its further requests"
+		}
 	case delayResponse:
 		text = response + " to A is delayed"
 	case partition:
@@ -242,6 +253,20 @@ func (r *run) endDelay() {
 		r.deliver(a, p)
 	}
 	n.delayed = nil
+}
+
+// deliverTargets delivers what A has sent on the connections at which the delay started. They
+// stay open for the response, and the delay goes on.
+func (r *run) deliverTargets() {
+	var rest []packet
+	for _, p := range r.network.delayed {
+		if p.stream.delayed && p.Data != nil {
+			r.deliver(r.clients[0], p)
+		} else {
+			rest = append(rest, p)
+		}
+	}
+	r.network.delayed = rest
 }
 
 // heal ends the faults. As with TCP, traffic that was held arrives late.

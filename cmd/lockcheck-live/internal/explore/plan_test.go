@@ -145,13 +145,15 @@ func FuzzSchedule(f *testing.F) {
 	for text := range strings.FieldsSeq(`acquired:lose-request hold.0:pause hold.1:reset hold.1:crash:1s hold.1:pause: hold.1:pause:-1s hold.1:pause@0
 		hold.1:pause@ hold.1:pause@3,2 hold.1:pause+ hold.1:pause+partition hold.1:delay-response+partition acquired:restart@1,2 wait.1:refuse@3+restart@2
 		ready:refuse ready:pause@1 ready:refuse@1:1s hold.1:delay-request:acquired acquire.1:lose-response+refuse plain/ plain/1ms
-		takeover.0:delay-request takeover.1:crash takeover.1:delay takeover.1:delay-request:1s joint-takeover.1:delay-request@1`) {
+		takeover.0:delay-request takeover.1:crash takeover.1:delay takeover.1:delay-request:1s joint-takeover.1:delay-request@1
+		late-takeover.1:delay-response`) {
 		if s, err := ParseSchedule(text); err == nil {
 			f.Errorf("%s is read as %v", text, s)
 		}
 	}
 	f.Add("takeover.1:delay-request")
 	f.Add("joint-takeover.2:delay-response")
+	f.Add("late-takeover.1:delay-request")
 	f.Fuzz(func(t *testing.T, text string) {
 		if s, err := ParseSchedule(text); err == nil {
 			if again, err := ParseSchedule(s.String()); again != s {

@@ -19,7 +19,7 @@ type run struct {
 	inbox    chan func()
 	closed   chan struct{}
 	start    time.Time
-	clients  []*client // A, which suffers the fault, then B and C
+	clients  []*client // A, which suffers the fault, then B, C and D
 	events   []*event
 	network  network
 	claims   []claim
@@ -174,6 +174,8 @@ func (t *tester) locks(s Schedule) []string {
 		return []string{lock, newLockName()}
 	case s.MinorityDown():
 		return []string{lock}
+	case s.phase == takingOverLate:
+		return []string{lock, lock, lock, lock}
 	case s.outlastsHold && s.phase == releasing: // C's token shows what the late release did
 	case s.fault.kind() == "partition" && s.duration > 0 && s.phase != waiting, s.then == refuse: // it uses up B's lease
 		return []string{lock, lock}

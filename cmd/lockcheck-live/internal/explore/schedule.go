@@ -25,6 +25,7 @@ const (
 	// Only schedules have these. A is waiting, and B has crashed with the lock.
 	takingOver        phase = "takeover"       // C arrives when the fault starts
 	takingOverJointly phase = "joint-takeover" // C has been waiting too
+	takingOverLate    phase = "late-takeover"  // C arrives a lease later, and D after A's request
 )
 
 // call merges the phases in which a client runs the same code.
@@ -119,7 +120,9 @@ func (s Schedule) Lease() time.Duration { return s.lease }
 // MinorityDown reports whether A has to acquire without some servers.
 func (s Schedule) MinorityDown() bool { return s.phase == idle }
 
-func (s Schedule) inTakeover() bool { return s.phase == takingOver || s.phase == takingOverJointly }
+func (s Schedule) inTakeover() bool {
+	return s.phase == takingOver || s.phase == takingOverJointly || s.phase == takingOverLate
+}
 
 // Point names the exchange or moment at which the fault starts, or is "".
 func (s Schedule) Point() string {
@@ -197,7 +200,7 @@ func (s Schedule) playable() bool {
 	switch {
 	case s.inTakeover():
 		at := Schedule{phase: s.phase, exchange: s.exchange}
-		return s == at.with(delayRequest, 0) || s == at.with(delayResponse, 0)
+		return s == at.with(delayRequest, 0) || s == at.with(delayResponse, 0) && s.phase != takingOverLate
 	case s.exchange == 0 && !slices.Contains(idleFaults, s.fault):
 		return false
 	case s.exchange > 0 && !(slices.Contains(exchangePhases, s.phase) && slices.Contains(exchangeFaults, s.fault)):

@@ -34,11 +34,43 @@ func (r *run) playTakeover(a, b, c *client) {
 		r.acquire(c, acquiring)
 	}
 	r.awaitCall(a, func() bool { return r.network.hit() || !a.acquires() || c.grant != nil })
-	if r.network.hit() {
+	switch {
+	case r.network.hit() && r.schedule.phase == takingOverLate:
+		r.playLateOvertaking(b, c, r.clients[3])
+	case r.network.hit():
 		r.playOvertaking(a, c)
-	} else if c.grant != nil {
+	case c.grant != nil:
 		r.rival = rivalCameFirst
 	}
+}
+
+// playLateOvertaking lets C take over once the lease in A's delayed request has expired, and
+// then delivers that request. If it replaces C's expiry time, D acquires beside C. Each step
+// waits for the one before, and D has all of C's lease, so load can only make A's lease older.
+func (r *run) playLateOvertaking(b, c, d *client) {
+	// A's wait for B's lease shows how long a waiter respects one, with any grace period.
+	respected := max(r.Lease, r.network.began.at-b.grant.at)
+	r.sleep(respected + r.leases(0.1))
+
+	r.acquire(c, acquiring)
+	r.rival, _ = r.awaitRival(c)
+	if r.rival == rivalBlocked { // A has locked the record, so nobody overtakes it
+		return
+	}
+	r.await(r.leases(takeoverLeases), func() bool { return !c.acquires() })
+	if c.grant == nil {
+		r.unreached = true
+		return
+	}
+
+	r.deliverTargets()
+	r.await(r.leases(0.25), r.network.targetsAnswered)
+	r.acquire(d, acquiring)
+	inTime := r.awaitAttempt(d, c, nil)
+	if !inTime && !c.lost {
+		r.inconclusive = lateProbe(c, d)
+	}
+	r.observe(c, d)
 }
 
 // playOvertaking lets C try while A is delayed, and then lets A go on.

@@ -55,6 +55,7 @@ func (t *tester) learnTakeoverPoints(plain, contended, handover, crash, secondCr
 		}
 	}
 	own.reference[takingOverJointly] = own.reference[takingOver]
+	own.reference[takingOverLate] = own.reference[takingOver]
 	t.forTakeovers = &own
 }
 
@@ -90,7 +91,10 @@ func (t *tester) planTakeovers(p phase) []Schedule {
 	var all []Schedule
 	for i := range t.forTakeovers.reference[p] {
 		at := Schedule{phase: p, exchange: i + 1}
-		all = append(all, at.with(delayRequest, 0), at.with(delayResponse, 0))
+		all = append(all, at.with(delayRequest, 0))
+		if p != takingOverLate { // a late response changes nothing on the server
+			all = append(all, at.with(delayResponse, 0))
+		}
 	}
 	return all
 }

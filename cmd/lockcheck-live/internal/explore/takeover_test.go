@@ -51,7 +51,7 @@ func TestTakeoverPoints(t *testing.T) {
 		if got := strings.Join(shapes, ", "); got != c.want {
 			t.Errorf("%s: the new requests are %q, want %q", name, got, c.want)
 		}
-		if added := len(tester.plan()) - len(usual); added != 2*len(shapes) {
+		if added := len(tester.plan()) - len(usual); added != 3*len(shapes) {
 			t.Errorf("%s: %d more schedules for %d requests", name, added, len(shapes))
 		}
 		if !slices.Equal(slices.DeleteFunc(tester.plan(), Schedule.inTakeover), usual) {
@@ -87,6 +87,22 @@ func TestJointTakeoverFollowsARivalThatWaits(t *testing.T) {
 				t.Errorf("%v is read as %v, %v", s, parsed, err)
 			}
 		}
+	}
+}
+
+func TestLateTakeoverDelaysEachNewRequest(t *testing.T) {
+	var names []string
+	for _, s := range takeoverPlanner("", ", WATCH, SET", ", WATCH, SET", DefaultFaults...).plan() {
+		if s.phase != takingOverLate {
+			continue
+		}
+		names = append(names, s.String())
+		if parsed, err := ParseSchedule(s.String()); parsed != s {
+			t.Errorf("%v is read as %v, %v", s, parsed, err)
+		}
+	}
+	if want := []string{"late-takeover.1:delay-request", "late-takeover.2:delay-request"}; !slices.Equal(names, want) {
+		t.Errorf("got %v, want %v", names, want)
 	}
 }
 

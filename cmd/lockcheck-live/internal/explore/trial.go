@@ -197,6 +197,8 @@ func (tr *trial) findProblem() string {
 		return "before the fault, " + r.stuck.text
 	case r.rival == rivalCameFirst:
 		return "C took over before A could"
+	case r.unreached && tr.schedule.phase == takingOverLate:
+		return "C did not take over while A's request was delayed"
 	case r.unreached && tr.schedule.inTakeover():
 		return "A's timeout or validity was too short for C to try during its takeover"
 	case r.unreached:

@@ -140,7 +140,7 @@ func (r *run) playWaiter(a, b *client) {
 		c.activity.restart(r.now())
 	}
 	if !r.awaitAttempt(c, b, nil) && holds {
-		r.inconclusive = lateProbe(b)
+		r.inconclusive = lateProbe(b, c)
 	}
 	r.observe(b, c)
 	r.observe(b, a)
@@ -165,7 +165,7 @@ func (r *run) playLateRequest(a, b, c *client) {
 	}
 	r.acquire(c, acquiring)
 	if !r.awaitAttempt(c, a, nil) {
-		r.inconclusive = lateProbe(a)
+		r.inconclusive = lateProbe(a, c)
 	}
 	r.observe(a, c)
 }
@@ -292,8 +292,8 @@ func (r *run) operate(action func() error) {
 	}
 }
 
-func lateProbe(holder *client) string {
-	return holder.name + " stopped relying on the lock before C had tried to acquire it; use a longer --lease or fewer --jobs"
+func lateProbe(holder, rival *client) string {
+	return holder.name + " stopped relying on the lock before " + rival.name + " had tried to acquire it; use a longer --lease or fewer --jobs"
 }
 
 // probe lets C try while B holds. If A has harmed B's grant, C acquires beside B.
@@ -304,7 +304,7 @@ func (r *run) probe(a, b *client) {
 	c := r.clients[2]
 	r.acquire(c, acquiring)
 	if !r.awaitAttempt(c, b, nil) {
-		r.inconclusive = lateProbe(b)
+		r.inconclusive = lateProbe(b, c)
 	}
 	r.observe(b, c)
 }

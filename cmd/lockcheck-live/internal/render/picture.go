@@ -79,10 +79,14 @@ func (r *Report) trace(steps []explore.Step) *checker.Trace {
 		}
 	}
 	slices.SortStableFunc(drawn, func(a, b explore.Step) int { return cmp.Compare(a.At, b.At) })
-	t := &checker.Trace{Start: r.state(nil)}
+	clients := []string{"A", "B", "C"}
+	if slices.ContainsFunc(drawn, func(s explore.Step) bool { return s.Client == "D" }) {
+		clients = append(clients, "D")
+	}
+	t := &checker.Trace{Start: r.state(clients, nil)}
 	sender, response := map[string]int{}, map[string]int{} // by client: its latest step, and the server's
 	for i, s := range drawn {
-		step := checker.Step{Rule: s.Label, Actor: s.Client, Args: []trace.Arg{{Name: "c", Value: s.Client}}, Fault: s.Fault, Say: harmless(s.Text), State: r.state(s.Relying)}
+		step := checker.Step{Rule: s.Label, Actor: s.Client, Args: []trace.Arg{{Name: "c", Value: s.Client}}, Fault: s.Fault, Say: harmless(s.Text), State: r.state(clients, s.Relying)}
 		flow := func(from int) {
 			if from > 0 {
 				t.Flows = append(t.Flows, trace.Flow{From: from, To: i + 1, Taken: true})
@@ -115,12 +119,12 @@ func (r *Report) trace(steps []explore.Step) *checker.Trace {
 
 // state shows each client's own view. Whom the server regards as the holder is unknown,
 // so it is a node without a record.
-func (r *Report) state(relying []string) trace.State {
+func (r *Report) state(clients, relying []string) trace.State {
 	var s trace.State
 	for node := range max(1, len(r.Options.Upstreams)) {
 		s.Vars = append(s.Vars, trace.Var{Path: "owner[" + r.Options.ServerName(node) + "]"})
 	}
-	for _, c := range []string{"A", "B", "C"} {
+	for _, c := range clients {
 		for _, name := range []string{"believes", "holds"} {
 			s.Observed = append(s.Observed, trace.Observation{Func: name, Arg: c, Value: strconv.FormatBool(slices.Contains(relying, c))})
 		}

@@ -43,6 +43,8 @@ func (s redisStore) replace(old, record string) bool {
 	switch *takeover {
 	case "overwrite":
 		return s.overwrite(record)
+	case "getset": // only one waiter wins, but the loser replaces the winner's record
+		return s.db.Do(ctx, "GETSET", name, record).Val() == old
 	case "force":
 		return s.put(record, true)
 	case "delete": // the next attempt acquires
