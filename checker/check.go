@@ -189,7 +189,7 @@ func (c *pipeline) result() *Result {
 			Enabled: int64(s.Enabled[i]), Taken: int64(s.Taken[i]),
 		})
 	}
-	r.conclude(s.Found.Any(), c.opt.Strict)
+	r.conclude(s.Found.Any(), c.opt)
 	return r
 }
 

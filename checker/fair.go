@@ -26,7 +26,7 @@ type LeadsTo struct {
 }
 
 // CheckFair decides leads-to properties under weak fairness of the steps that are
-// not faults. sys must be compiled without symmetry, and [Check] must have searched
+// neither faults nor optional. sys must be compiled without symmetry, and [Check] must have searched
 // it completely without a failing step. Of the options it uses Tree, Ranks,
 // MaxStates, Memory and Progress. A limit says why results are missing or
 // undecided. The error may be that of ctx.

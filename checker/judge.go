@@ -109,7 +109,7 @@ func (j *Judge) Fill(r *Result, broken, reached []int, complete bool) {
 	for i, c := range j.table.Covers {
 		r.Covers = append(r.Covers, CoverResult{Name: c.Name, Reached: reached[i] >= 0, Depth: max(0, reached[i])})
 	}
-	r.conclude(any, j.opt.Strict)
+	r.conclude(any, j.opt)
 }
 
 // Replay makes a trace of a run in real time that breaks a row, by the

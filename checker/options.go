@@ -12,16 +12,16 @@ import (
 )
 
 // Deadlock says which states count as deadlocks. Faults and optional steps never
-// help a state out of one.
+// help a state out of one, and a state in which a final cover holds is none.
 type Deadlock uint8
 
 const (
 	// DeadlockOff: none.
 	DeadlockOff Deadlock = iota
-	// DeadlockStuck: no rule that is no fault is enabled.
+	// DeadlockStuck: no reliable rule is enabled.
 	DeadlockStuck
-	// DeadlockStuttering: those, and states that every enabled rule that is no
-	// fault leaves as they are.
+	// DeadlockStuttering: those, and states that every enabled reliable rule
+	// leaves as they are.
 	DeadlockStuttering
 )
 

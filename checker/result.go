@@ -2,6 +2,7 @@ package checker
 
 import (
 	"math/big"
+	"slices"
 	"strings"
 
 	"lockcheck/checker/internal/search/bfs"
@@ -202,17 +203,20 @@ type Why struct {
 	FalseConjunct string   // the first conjunct that is false
 	Values        []Change // Path and To: the values that it reads
 	Failure       *murphi.Failure
+	// Clients names those that can never end their wait or job, or the one whose step has failed.
+	// It is known only in a model with the library's observer.
+	Clients []string `json:",omitempty"`
 }
 
 // conclude draws the verdict: unsafe before incomplete before safe.
-func (r *Result) conclude(violated, strict bool) {
-	unreached := r.unreached()
+func (r *Result) conclude(violated bool, opt *Options) {
+	unreached := r.unreached(opt.Tree)
 	switch {
 	case violated:
 		r.Verdict = Unsafe
 	case r.Limit != nil:
 		r.Verdict = Incomplete
-	case strict && len(unreached) > 0:
+	case opt.Strict && len(unreached) > 0:
 		r.Verdict = Incomplete
 		r.Limit = &Limit{Kind: LimitCovers, Value: strings.Join(unreached, ", "), Depth: r.Depth}
 	default:
@@ -220,10 +224,14 @@ func (r *Result) conclude(violated, strict bool) {
 	}
 }
 
-func (r *Result) unreached() []string {
+// unreached names the covers that were not reached, except those about a procedure that the model
+// never calls. tree may be nil.
+func (r *Result) unreached(tree *murphi.Model) []string {
 	var names []string
 	for _, c := range r.Covers {
-		if !c.Reached {
+		isUncalled := func(p *murphi.Rule) bool { return p.Uncalled && p.Title == c.Name }
+		exempt := tree != nil && slices.ContainsFunc(tree.Properties, isUncalled)
+		if !c.Reached && !exempt {
 			names = append(names, c.Name)
 		}
 	}

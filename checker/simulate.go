@@ -66,6 +66,7 @@ type simulation struct {
 	*worker.Worker
 	found    property.Findings // in the current walk
 	opt      WalkOptions
+	rules    []model.RuleInfo
 	random   *rand.Rand
 	walks    Walks
 	violated []Hit // by row
@@ -77,7 +78,7 @@ type simulation struct {
 func newSimulation(sys model.System, opt *Options, walks WalkOptions) *simulation {
 	s := newTraceBuilder(sys, opt)
 	pool := worker.NewPool(sys, s.table, 1, opt.Deadlock == DeadlockStuttering)
-	x := &simulation{traceBuilder: s, Worker: pool.Workers[0], opt: walks, distinct: map[[sha256.Size]byte]bool{}}
+	x := &simulation{traceBuilder: s, Worker: pool.Workers[0], opt: walks, rules: sys.Rules(), distinct: map[[sha256.Size]byte]bool{}}
 	x.walks = Walks{Seed: walks.Seed, Steps: walks.Steps}
 	for _, c := range s.table.Rows {
 		x.violated = append(x.violated, Hit{Name: c.Name, First: property.Never})
@@ -143,6 +144,13 @@ func (x *simulation) one() (*counterexample.Path, bool) {
 // noStep is no number of an instance.
 const noStep = ^uint32(0)
 
+// optionalRedraws makes optional steps rare. Otherwise most walks would end early, because their clients leave.
+const optionalRedraws = 3
+
+func (x *simulation) isOptional(instance uint32) bool {
+	return x.rules[x.sys.Instance(instance).Rule].Optional
+}
+
 // choose takes one of the steps in Scratch, to the given depth. The state is nil
 // if the step fails, or if there is none to take.
 func (x *simulation) choose(depth int) (uint32, []uint64) {
@@ -160,6 +168,9 @@ func (x *simulation) choose(depth int) (uint32, []uint64) {
 		return noStep, nil
 	}
 	i := x.random.IntN(len(ids))
+	for redraws := 0; depth > 0 && redraws < optionalRedraws && x.isOptional(ids[i]); redraws++ {
+		i = x.random.IntN(len(ids))
+	}
 	for _, c := range out.Coverings {
 		if c.Instance == ids[i] {
 			x.found.Reach(x.table.FirstCoverStmt+c.Statement, depth)

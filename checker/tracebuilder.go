@@ -89,9 +89,14 @@ func (s *traceBuilder) explain(row int, run *naive.Run, t *Trace) bool {
 	aboutTokens := namesTokens(c.Name, why.Expr)
 	t.narrate(s.opt.Tree, run, aboutTokens)
 	if c.Kind == property.Liveness && t.Times == nil {
-		if longer := run.Continue(); longer != nil {
+		hang := run.Hang(s.property(c), maxHangStates)
+		t.Why.Clients = hang.Names
+		if longer := run.ContinueHang(hang); longer != nil {
 			t.Continued = s.traceOfRun(longer, aboutTokens)
 		}
+	}
+	if client := run.FailedClient(); client != "" {
+		t.Why.Clients = []string{client}
 	}
 	if c.Kind != property.Liveness && c.Kind != property.Deadlock {
 		t.Decisive = run.Decisive(func(run *naive.Run) bool { _, ok := s.why(row, run); return ok })
@@ -123,6 +128,9 @@ func (t *Trace) rerun(run func(*syntax.Model, naive.Step, []naive.Step, bool) (*
 // maxConfirmStates bounds the interpreter's confirmation of a liveness
 // violation.
 const maxConfirmStates = 1000
+
+// maxHangStates bounds the interpreter's search for the clients that are stuck.
+const maxHangStates = 5000
 
 // why asks the interpreter why the claim is broken at the end of run. It
 // reports false if it is not.

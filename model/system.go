@@ -74,6 +74,8 @@ type PropertyInfo struct {
 	Kind      syntax.PropKind // Invariant, Cover or Liveness; assumes are inside Expand
 	Instances int
 	Tree      int // index in syntax.Model.Properties
+	// Final says of a cover that a run may end where it holds, so such a state is no deadlock.
+	Final bool
 }
 
 // Evaluated are the top-level properties of a model that are evaluated, in file
@@ -116,11 +118,11 @@ type Successors struct {
 	Coverings     []Covering
 	GuardCovers   []int
 	WantCoverings bool
-	// NoFaults says that steps that are faults are not wanted: a Machine may
+	// NoFaults says that faults and optional steps are not wanted: a Machine may
 	// leave them out, with what they count and cover.
 	NoFaults bool
 	// Moved, if set, is a bit set in which a [Streamer] may mark the states of a batch
-	// that a step other than a fault changes, as [Mover] defines it.
+	// that a step other than a fault or an optional one changes, as [Mover] defines it.
 	Moved *[MaxStreamed / 64]uint64
 	// Failures are instances that failed: in the guard (then the failure
 	// belongs to s) or in the effect (then to the successor that never was).
@@ -153,8 +155,8 @@ type Permuter interface {
 	PermTypes() []*syntax.Type
 }
 
-// Mover is a Machine that can tell whether an enabled step of s that is no
-// fault changes it, before any reduction: the canonical successor of a step
+// Mover is a Machine that can tell whether an enabled step of s that is neither a
+// fault nor optional changes it, before any reduction: the canonical successor of a step
 // that only swaps two clients, or only mints, is s too. A Machine without it
 // is believed to have no such steps.
 type Mover interface {

@@ -8,7 +8,7 @@ func (run *Run) Deadlocked(kind Deadlock) bool {
 		return false
 	}
 	for _, rule := range x.model.Rules {
-		if rule.Ann.Fault != nil {
+		if !rule.Reliable() {
 			continue
 		}
 		for _, args := range x.instances(rule, run.last) {
@@ -20,5 +20,20 @@ func (run *Run) Deadlocked(kind Deadlock) bool {
 			still = still && kind == DeadlockStuttering && early == nil && key(next) == key(run.last)
 		}
 	}
-	return still
+	return still && !x.isFinal(run.last)
+}
+
+// isFinal reports whether a final cover holds in a state, so that a run may end there.
+func (m *machine) isFinal(state []cell) bool {
+	for _, p := range m.model.Properties {
+		if !p.Ann.Final {
+			continue
+		}
+		for _, args := range m.instances(p, state) {
+			if holds, early := m.property(p, args, state, m.look(state)); holds && early == nil {
+				return true
+			}
+		}
+	}
+	return false
 }

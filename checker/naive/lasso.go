@@ -83,7 +83,7 @@ func (run *Run) actionsAfter(n int) []string {
 	var actions []string
 	w := Walk{run: &Run{machine: run.machine, path: run.path[:n+1]}}
 	for _, step := range w.Enabled() {
-		if run.machine.model.Rules[step.Rule].Ann.Fault == nil {
+		if run.machine.model.Rules[step.Rule].Reliable() {
 			actions = append(actions, run.machine.action(step))
 		}
 	}

@@ -1,13 +1,13 @@
 package naive
 
 // decideLiveness decides, after all states are known, from which of them a
-// state with the predicate cannot be reached by steps that are no faults. It
+// state with the predicate cannot be reached by reliable steps. It
 // goes backwards from the states that have it.
 func (s *search) decideLiveness() {
 	before := make([][]int, len(s.states))
 	for i, st := range s.states {
 		for _, a := range st.steps {
-			if s.model.Rules[a.Rule].Ann.Fault == nil {
+			if s.model.Rules[a.Rule].Reliable() {
 				before[a.to] = append(before[a.to], i)
 			}
 		}

@@ -199,7 +199,7 @@ func (s *search) tries(from *state, i int) []try {
 			} else {
 				t.failure = early.failure
 			}
-			if rule.Ann.Fault == nil {
+			if rule.Reliable() {
 				moves++
 				if t.same {
 					still++
@@ -211,7 +211,8 @@ func (s *search) tries(from *state, i int) []try {
 	s.cover(look, from.level+1)
 	s.topBit = s.topBit || look.topBit
 	from.outOfTokens = look.topBit
-	if s.opt.Deadlock != DeadlockOff && !look.topBit && (moves == 0 || s.opt.Deadlock == DeadlockStuttering && moves == still) {
+	halts := moves == 0 || s.opt.Deadlock == DeadlockStuttering && moves == still
+	if s.opt.Deadlock != DeadlockOff && !look.topBit && halts && !s.isFinal(from.cells) {
 		s.sight(s.deadlock, sighting{level: from.level, from: i})
 	}
 	return all

@@ -88,7 +88,7 @@ func (m *machine) clientOf(step Step) clientID {
 func urgency(r *syntax.Rule) int {
 	const idleClient, messageInFlight = 1, 4
 	switch {
-	case r.Ann.Fault != nil || r.Ann.Line == "" || r.HasRole("expire") || r.HasRole("timer") || r.HasRole("acquire"):
+	case !r.Reliable() || r.Ann.Line == "" || r.HasRole("expire") || r.HasRole("timer") || r.HasRole("acquire"):
 		return 0
 	case r.ActorParam() >= 0:
 		return idleClient

@@ -8,7 +8,7 @@ import (
 
 // Stuck reports whether, for some values of its parameters, the predicate of a
 // liveness property holds in no state that can be reached from the last one by
-// steps that are no faults. It looks at so many states at most: where they do
+// reliable steps. It looks at so many states at most: where they do
 // not decide it, it says true.
 func (run *Run) Stuck(p *murphi.Rule, most int) bool {
 	return slices.ContainsFunc(run.machine.instances(p, run.last), func(args []int64) bool {
@@ -32,6 +32,16 @@ func (run *Run) SurelyStuck(p *murphi.Rule, most int) (stuck, decided bool) {
 }
 
 func (m *machine) stuck(p *murphi.Rule, args []int64, from []cell, most int) (stuck, decided bool) {
+	found, complete := m.findReliably(from, most, func(state []cell) bool {
+		holds, early := m.property(p, args, state, m.look(state))
+		return holds || early != nil && early.failure != nil // what fails counts as true
+	})
+	return !found, found || complete
+}
+
+// findReliably looks for a wanted state among those that reliable steps lead to. It gives up
+// once it knows more than most states, and is then not complete.
+func (m *machine) findReliably(from []cell, most int, wanted func([]cell) bool) (found, complete bool) {
 	known := map[string]bool{}
 	var open [][]cell
 	reach := func(cells []cell) {
@@ -44,12 +54,11 @@ func (m *machine) stuck(p *murphi.Rule, args []int64, from []cell, most int) (st
 	}
 	reach(from)
 	for ; len(open) > 0 && len(known) <= most; open = open[1:] {
-		holds, early := m.property(p, args, open[0], m.look(open[0]))
-		if holds || early != nil && early.failure != nil { // what fails counts as true
-			return false, true
+		if wanted(open[0]) {
+			return true, false
 		}
 		for _, rule := range m.model.Rules {
-			if rule.Ann.Fault != nil {
+			if !rule.Reliable() {
 				continue
 			}
 			for _, values := range m.instances(rule, open[0]) {
@@ -63,5 +72,5 @@ func (m *machine) stuck(p *murphi.Rule, args []int64, from []cell, most int) (st
 			}
 		}
 	}
-	return true, len(open) == 0
+	return false, len(open) == 0
 }

@@ -26,6 +26,9 @@ var classes = map[string]class{
 }
 
 func classOf(r *murphi.Rule) class {
+	if r.Ann.Optional {
+		return optional
+	}
 	for _, role := range r.Ann.Roles {
 		if c, ok := classes[role]; ok {
 			return c

@@ -63,7 +63,7 @@ func (p *Plan) selectLeadsTo(named []string) error {
 	req.Fair, req.NoSymmetry, req.Properties, req.Outage, req.OutageKind, req.MaxFailover = false, true, nil, "", "", ""
 	q, err := p.Target.newPlan(req, subject.Change{Task: "fairness", Edit: func(m *syntax.Model, _ *murphi.Settings) error {
 		if len(declared) == 0 {
-			m.Items = append(m.Items, subject.StarvationProperty(subject.Believes(p.Model)))
+			m.Items = append(m.Items, subject.StarvationProperty(p.Model))
 		}
 		m.Items = subject.WithGoals(m.Items)
 		return nil

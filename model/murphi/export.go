@@ -22,13 +22,15 @@ type ExportOptions struct {
 // as the variables that they are, faults that are off with a false guard. Ordinals
 // become the bounded ranges that they are written as, which the header states.
 //
-// A protocol's liveness must be reached without faults, which plain Murphi
+// A protocol's liveness must be reached without faults and optional rules, which plain Murphi
 // cannot say. So a variable turns true at any moment and stays so; from then
-// on there are no faults, and what was asked for must be reachable then. A state in which
+// on those rules are disabled, and what was asked for must be reachable then. A state in which
 // the tokens have run out counts as a goal, because the protocol could go on from there.
 func Export(m *syntax.Model, opt ExportOptions) string {
 	x := &exporter{opt: opt}
-	if m.Annotated() && !opt.WithoutLiveness && x.keepsLiveness(m) && len(m.FaultKinds()) > 0 {
+	hasFaults := m.Annotated() && len(m.FaultKinds()) > 0
+	hasOptional := slices.ContainsFunc(m.Rules, func(r *syntax.Rule) bool { return r.Ann.Optional })
+	if !opt.WithoutLiveness && x.keepsLiveness(m) && (hasFaults || hasOptional) {
 		x.calm = (&configurer{model: m}).freshName("calm")
 	}
 	var outOfTokens *syntax.Func
@@ -162,7 +164,7 @@ func (x *exporter) rule(r syntax.Rule) *syntax.Rule {
 		// The old guard stays: the symmetry check needs what it proves about the body.
 		r.Guard = conjoin(&syntax.Ident{Name: "false"}, r.Guard)
 	case x.calm == "":
-	case r.Kind == syntax.SimpleRule && r.Ann.Fault != nil:
+	case r.Kind == syntax.SimpleRule && !r.Reliable():
 		r.Guard = conjoin(notCalm(), r.Guard)
 	case r.Kind == syntax.StartState:
 		start := &syntax.Assign{Dst: &syntax.Ident{Name: x.calm}, Src: &syntax.Ident{Name: "false"}}
@@ -213,7 +215,7 @@ func withoutCovers(list []syntax.Stmt) []syntax.Stmt {
 	return all
 }
 
-// calmRule is the rule after which there are no faults.
+// calmRule is the rule after which only reliable rules fire.
 func (x *exporter) calmRule() *syntax.Rule {
 	return &syntax.Rule{
 		Name:  "No more faults",

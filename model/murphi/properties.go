@@ -16,7 +16,7 @@ type PropertyInfo struct {
 	Means     string // its `means` annotation, or else its expression
 	Violation string // its `violation` annotation, or ""
 	Default   bool   // checked unless the user selects properties
-	Vacuous   bool   // its `when` or `when-called` condition is false, so it claims nothing
+	Vacuous   bool   // its `when`, `when-called` or `when-several` condition is false, so it claims nothing
 	// Needs is the unmet `when`, `when-called` or `when-fault` condition, such as
 	// "--workload rmw" or "fault duplicate or reorder"; "" if there is none.
 	Needs string
@@ -59,6 +59,10 @@ func describeProperty(r *syntax.Rule, s Settings) PropertyInfo {
 	if r.Uncalled {
 		p.Vacuous = true
 		needs = append(needs, describeCall(r))
+	}
+	if r.Absent {
+		p.Vacuous = true
+		needs = append(needs, "two or more values of the type "+r.Ann.WhenSeveral.Name)
 	}
 	listed := func(b FaultBudget) bool { return slices.Contains(r.Ann.WhenFault, b.Kind) }
 	if r.Ann.WhenFault != nil && !slices.ContainsFunc(s.Faults, listed) {

@@ -25,6 +25,7 @@ func (p *Program) Rules() []model.RuleInfo {
 	for _, t := range p.rules {
 		r := t.rule
 		info := model.RuleInfo{Name: r.Title, Fault: r.Ann.Fault != nil, Off: p.Tree.Rules[t.index].Off, Actor: r.ActorParam(), ActorOffset: -1}
+		info.Optional = r.Ann.Optional
 		info.Off = info.Off || p.onlyStalls(t.index)
 		if info.Actor >= 0 {
 			info.ActorOffset = t.params[info.Actor].offset
@@ -43,7 +44,7 @@ func (p *Program) Properties() []model.PropertyInfo {
 			kind = syntax.Invariant
 		}
 		infos = append(infos, model.PropertyInfo{
-			Name: t.rule.Title, Kind: kind, Instances: int(t.count), Tree: t.rule.Index,
+			Name: t.rule.Title, Kind: kind, Instances: int(t.count), Tree: t.rule.Index, Final: t.rule.Ann.Final,
 		})
 	}
 	return infos

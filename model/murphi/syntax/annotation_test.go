@@ -181,6 +181,9 @@ func TestAnnotationsSurvivePrinting(t *testing.T) {
 		`rule begin end; --! role acquire,timer`,
 		`invariant a; --! severity 2 min-clients 3 on-request when-fault a,b when-called f when N > 1 means "m" violation "v"`,
 		`cover a; --! hazard`,
+		`cover a; --! final`,
+		`invariant a; --! on-request when-several t`,
+		`rule begin end; --! atomic optional`,
 		`const B: true; --! refuses "why" selects a,b-c "that"`,
 	} {
 		if got := Print(mustParse(t, "m", line)); !strings.Contains(got, line[strings.Index(line, "--!"):]+"\n") {

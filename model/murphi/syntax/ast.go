@@ -230,6 +230,7 @@ type Rule struct {
 	Off          bool // switched off: its guard reads as false (see Configure)
 	Uncalled     bool // with these constants, no rule calls the procedure of Ann.WhenCalled
 	CalledIf     Expr // if Uncalled, the false constant in the guard of a rule that would call it, or nil
+	Absent       bool // the type of Ann.WhenSeveral has only one value
 	actor        int  // set by Check: one more than ActorParam
 }
 

@@ -91,6 +91,10 @@ func (r *Rule) Describe() string {
 // for faults and rules without a client's line label. It is valid after Check.
 func (r *Rule) ActorParam() int { return r.actor - 1 }
 
+// Reliable reports whether a run can count on the rule. A fault or an optional rule may never fire,
+// so it keeps no goal within reach, ends no deadlock, and need not be taken in a fair run.
+func (r *Rule) Reliable() bool { return r.Ann.Fault == nil && !r.Ann.Optional }
+
 // HasRole reports whether the rule's `role` annotation lists role.
 func (r *Rule) HasRole(role string) bool { return slices.Contains(r.Ann.Roles, role) }
 

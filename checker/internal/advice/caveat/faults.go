@@ -252,7 +252,7 @@ func (c check) voluntaryStarvation(violation *checker.PropertyResult) report.Cav
 
 	for _, step := range trace.Instances[*trace.Loop:] {
 		rule := c.Model.Rules[step.Rule]
-		if rule.HasRole("optional") {
+		if rule.HasRole("optional") || rule.Ann.Optional {
 			const why = "A client that always gives up waiting counts as starved, even if the lock is fair."
 			return list(report.CaveatApproximate, "The loop has the optional step "+rule.Title+". "+why)
 		}

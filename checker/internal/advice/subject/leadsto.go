@@ -27,23 +27,43 @@ func LeadsToNames(m *syntax.Model) []string {
 }
 
 // StarvationProperty returns "for each client, true leads to believes(c)". Fairness
-// makes a client that is not waiting request the lock, so no state needs to be exempt.
-func StarvationProperty(believes *syntax.Func) syntax.Item {
+// makes a client that is not waiting request the lock, so only one that has left is exempt.
+// m is a checked model that has [Believes].
+func StarvationProperty(m *syntax.Model) syntax.Item {
+	believes := Believes(m)
 	at := believes.Span
 	clientType := &syntax.TypeName{Span: at, Name: believes.Params[0].Type.String()}
 	eachClient := &syntax.Quantifier{Span: at, Name: "c", TypeExpr: clientType}
-	hasLock := &syntax.Call{Span: at, Name: believes.Name, Args: []syntax.Expr{&syntax.Ident{Span: at, Name: "c"}}}
+	var served syntax.Expr = &syntax.Call{Span: at, Name: believes.Name, Args: []syntax.Expr{&syntax.Ident{Span: at, Name: "c"}}}
+	if left := leftVariable(m, believes.Params[0].Type); left != nil {
+		hasLeft := &syntax.IndexExpr{Span: at, X: &syntax.Ident{Span: at, Name: left.Name}, Index: &syntax.Ident{Span: at, Name: "c"}}
+		served = &syntax.Binary{Span: at, Op: syntax.Or, X: served, Y: hasLeft}
+	}
 
 	trigger := &syntax.Rule{
 		Span: at, Kind: syntax.Property, Prop: syntax.Cover, Name: StarvationFreedom,
 		Expr: &syntax.Ident{Span: at, Name: "true"},
 		Ann: syntax.RuleAnn{
-			LeadsTo:   hasLock,
+			LeadsTo:   served,
 			Means:     "every client keeps getting the lock",
 			Violation: "from some point on, a client never gets the lock",
 		},
 	}
 	return &syntax.Ruleset{Span: at, Params: []*syntax.Quantifier{eachClient}, Items: []syntax.Item{trigger}}
+}
+
+// leftVariable returns the variable that says which clients have left, or nil. Only an optional step
+// can let a client leave: under fairness, any other would excuse every client in the end.
+func leftVariable(m *syntax.Model, client *syntax.Type) *syntax.VarDecl {
+	if !slices.ContainsFunc(m.Rules, func(r *syntax.Rule) bool { return r.Ann.Optional }) {
+		return nil
+	}
+	for _, v := range m.Vars {
+		if v.Role == "left" && v.Type.Kind == syntax.Array && v.Type.Index == client && v.Type.Elem == syntax.Boolean {
+			return v
+		}
+	}
+	return nil
 }
 
 // WithGoals follows each trigger with a cover for its goal, so that goals are

@@ -62,10 +62,10 @@ func (c *comparison) batchSteps(b model.Streamer, states [][]uint64) error {
 	return nil
 }
 
-// moves reports whether a step other than a fault changes a state with these successors.
+// moves reports whether a reliable step changes a state with these successors.
 func (c *comparison) moves(s []uint64, out *model.Successors) bool {
 	for i, id := range out.Instances {
-		if !slices.Equal(s, out.States[i*len(s):][:len(s)]) && c.program.Tree.Rules[c.program.Instance(id).Rule].Ann.Fault == nil {
+		if !slices.Equal(s, out.States[i*len(s):][:len(s)]) && c.program.Tree.Rules[c.program.Instance(id).Rule].Reliable() {
 			return true
 		}
 	}

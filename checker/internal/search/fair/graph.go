@@ -103,8 +103,8 @@ func stopped(kind string, limit int64) *Graph {
 	return &Graph{Limit: &bfs.Limit{Kind: kind, Value: strconv.FormatInt(limit, 10), Depth: -1}}
 }
 
-// MurphiActions returns the actions of a system that was compiled from tree. Each is a rule
-// that is not a fault, with values for its parameters other than ordinals.
+// MurphiActions returns the actions of a system that was compiled from tree. Each is a reliable
+// rule, with values for its parameters other than ordinals.
 func MurphiActions(sys model.System, tree *syntax.Model) func(uint32) int32 {
 	byInstance, byName := map[uint32]int32{}, map[string]int32{}
 	return func(id uint32) int32 {
@@ -119,7 +119,7 @@ func MurphiActions(sys model.System, tree *syntax.Model) func(uint32) int32 {
 			}
 		}
 		name := fmt.Sprint(in.Rule, args)
-		if _, ok := byName[name]; rule.Ann.Fault != nil {
+		if _, ok := byName[name]; !rule.Reliable() {
 			byName[name] = NoAction
 		} else if !ok {
 			byName[name] = int32(len(byName))

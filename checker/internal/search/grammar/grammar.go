@@ -38,6 +38,7 @@ const (
 type generator struct {
 	Options
 	random      *rand.Rand
+	marks       *rand.Rand // for annotations that change no step, so that they leave the rest of a seed's model alone
 	weights     map[string]int
 	names       int
 	chooses     bool // rulesets choose tokens, instead of a counter issuing them
@@ -63,6 +64,7 @@ type context struct {
 // Model returns the model of a seed. Its clients are `scalarset(N)`.
 func Model(seed uint64, opt Options) string {
 	g := &generator{Options: opt, types: types, random: rand.New(rand.NewPCG(seed, 0x6a3)), weights: map[string]int{}}
+	g.marks = rand.New(rand.NewPCG(seed, 0x0b7))
 	g.Careful = g.chance(40) || g.Careful
 	g.chooses = g.chance(40)
 	add := func(item string) { g.items = append(g.items, item) }
@@ -81,6 +83,9 @@ func Model(seed uint64, opt Options) string {
 	if g.Varied {
 		add(fmt.Sprintf("%s %q !%s;", pick(g, "invariant", "cover"), g.name("P"), g.plainCondition(3)))
 		add(fmt.Sprintf("%s %q %s;", pick(g, "cover", "liveness"), g.name("P"), g.plainCondition(2)))
+	}
+	if g.Varied && g.marks.IntN(3) == 0 {
+		add("cover \"end\" issued = 0; --! final")
 	}
 	if g.Fair {
 		add(g.leadsTo())
@@ -117,6 +122,18 @@ func Model(seed uint64, opt Options) string {
 }
 
 func (g *generator) chance(percent int) bool { return g.random.IntN(100) < percent }
+
+// optional sometimes returns the annotation that makes a rule optional, to follow its other annotations.
+func (g *generator) optional(annotations string) string {
+	mayNeverFire := !strings.Contains(annotations, "fault") && !strings.Contains(annotations, "s]")
+	switch {
+	case !mayNeverFire || g.Portable || g.marks.IntN(5) > 0:
+		return ""
+	case strings.Contains(annotations, "--!"):
+		return " optional"
+	}
+	return " --! optional"
+}
 
 func pick[T any](g *generator, list ...T) T { return list[g.random.IntN(len(list))] }
 

@@ -62,6 +62,7 @@ func (g *generator) simpleRule() string {
 		x := g.newGlobal(boolean).name
 		g.items = append(g.items, fmt.Sprintf("ruleset k: %s do rule %q%s\n %s ==> begin %[4]s := false; end; end;", pick(g, "0..0", "0..1", "1..1"), name, g.delay(), x))
 	}
+	head += g.optional(head)
 	g.property = false
 	guard := "true"
 	if g.chance(50) {
@@ -207,6 +208,7 @@ func (g *generator) mover(v variable) string {
 	if g.Timed && len(params) == 0 {
 		annotation = " --! delay [2s, inf)"
 	}
+	annotation += g.optional(annotation)
 	rule := fmt.Sprintf("rule %q%s\n  %s ==> begin %s; end;", g.name("M"), annotation, guard, body)
 	if !g.Careful && g.chance(35) {
 		rule += fmt.Sprintf("\nrule %q begin undefine %s; end;", g.name("U"), x)

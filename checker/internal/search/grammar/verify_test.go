@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/naive"
 	"lockcheck/checker/trace"
 	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
 )
 
 // check returns a nil result for a model that is invalid.
@@ -83,14 +84,18 @@ func TestFairChecksAgree(t *testing.T) {
 // violatesLeadsTo shrinks the states without the goal to those from which a run can
 // stay among them and be fair to every action, and looks for the trigger there.
 func violatesLeadsTo(p *verify.Plan, g *naive.Graph) bool {
-	tokens := map[string]bool{}
+	tokens, optional := map[string]bool{}, map[string]bool{}
 	for _, r := range p.Model.Rules {
+		optional[r.Title] = r.Ann.Optional
 		for _, q := range r.Params {
 			tokens[q.Name] = q.Type.Ordinal
 		}
 	}
 	actions := map[string][]naive.GraphEdge{}
 	for _, e := range g.Edges {
+		if optional[e.Step.Rule] {
+			continue
+		}
 		e.Step.Args = slices.DeleteFunc(e.Step.Args, func(a trace.Arg) bool { return tokens[a.Name] })
 		actions[e.Step.String()] = append(actions[e.Step.String()], e)
 	}
@@ -120,6 +125,35 @@ func violatesLeadsTo(p *verify.Plan, g *naive.Graph) bool {
 		}
 	}
 	return false
+}
+
+// An export has no annotations, so its guards must say that no goal relies on an optional rule.
+func TestExportsKeepLiveness(t *testing.T) {
+	verdict := func(text string) (*verify.Plan, checker.Verdict) {
+		p, res := check(t, text, verify.Request{})
+		if res == nil {
+			t.Fatalf("invalid model:\n%s", text)
+		}
+		return p, res.Verdict
+	}
+	eachSeed(t, 600, "optional rules decide", func(seed uint64) string {
+		const states = 4
+		random := rand.New(rand.NewPCG(seed, 0))
+		text := fmt.Sprintf("var x: 0..%d; startstate x := 0; end; liveness x = 0;\n", states-1)
+		for from := range 2 * states {
+			annotation := []string{"", "--! optional"}[random.IntN(2)]
+			text += fmt.Sprintf("rule %s\n x = %d ==> x := %d; end;\n", annotation, from%states, random.IntN(states))
+		}
+
+		p, want := verdict(text)
+		if _, got := verdict(murphi.Export(p.Model, murphi.ExportOptions{})); got != want {
+			t.Errorf("seed %d: the export is %v, want %v\n%s", seed, got, want, text)
+		}
+		if _, reliable := verdict(strings.ReplaceAll(text, "--! optional", "")); reliable != want {
+			return "optional rules decide"
+		}
+		return "they do not matter"
+	})
 }
 
 // If all tokens stay below a fixed one, an infinite run needs only a few numbers. So a

@@ -35,6 +35,7 @@ type Cover struct {
 	Name             string
 	First, Instances int // in an Evaluation; statements: -1
 	system           int // see Row.System
+	final            bool
 }
 
 // Table lists properties in result order: top-level properties, assert
@@ -57,7 +58,7 @@ func NewTable(sys model.System, tree *murphi.Model, withDeadlock bool) *Table {
 	for i, p := range sys.Properties() {
 		switch p.Kind {
 		case murphi.Cover:
-			t.Covers = append(t.Covers, Cover{Name: p.Name, First: first, Instances: p.Instances, system: i})
+			t.Covers = append(t.Covers, Cover{Name: p.Name, First: first, Instances: p.Instances, system: i, final: p.Final})
 		case murphi.Liveness:
 			t.Rows = append(t.Rows, Row{p.Name, Liveness, i, first, p.Instances})
 		default:
@@ -68,7 +69,7 @@ func NewTable(sys model.System, tree *murphi.Model, withDeadlock bool) *Table {
 	t.asserts = len(t.Rows)
 	t.minValues, t.maxValues = valueRange(sys, first)
 	for i := range sys.Asserts() {
-		t.Rows = append(t.Rows, Row{Name: assertName(tree, i), Kind: Assert, System: -1})
+		t.Rows = append(t.Rows, Row{Name: assertName(sys, tree, i), Kind: Assert, System: -1})
 	}
 	t.runTime = len(t.Rows)
 	t.Rows = append(t.Rows, Row{Name: "no-run-time-error", Kind: RunTime, System: -1})
@@ -101,7 +102,10 @@ func valueRange(sys model.System, instances int) (least, most int) {
 }
 
 // assertName is the message of an assert statement, or its place.
-func assertName(m *murphi.Model, i int) string {
+func assertName(sys model.System, m *murphi.Model, i int) string {
+	if named, ok := sys.(interface{ AssertName(i int) string }); ok { // a model in Go
+		return named.AssertName(i)
+	}
 	if m == nil {
 		return fmt.Sprintf("assert %d", i+1)
 	}
@@ -246,7 +250,7 @@ func (t *Table) SkipDecided(ev *model.Evaluation, depth int, f *Findings) {
 }
 
 // Decided returns the indexes in System.Properties of the violated properties and
-// the reached covers, and the number of the former.
+// the reached covers that no longer matter, and the number of the former.
 func (t *Table) Decided(f *Findings) (decided []int, violated int) {
 	for i, row := range t.Rows[:t.asserts] {
 		if f.Violated[i] != Never {
@@ -255,7 +259,8 @@ func (t *Table) Decided(f *Findings) (decided []int, violated int) {
 	}
 	violated = len(decided)
 	for i, c := range t.Covers[:t.FirstCoverStmt] {
-		if f.Reached[i] != Never {
+		decidesDeadlocks := c.final && t.DeadlockRow >= 0
+		if f.Reached[i] != Never && !decidesDeadlocks {
 			decided = append(decided, c.system)
 		}
 	}
@@ -276,6 +281,13 @@ func (t *Table) FirstViolated(f *Findings) string {
 // Holds reports whether every instance of a top-level property is true in ev.
 func (r *Row) Holds(ev *model.Evaluation) bool {
 	return !slices.Contains(ev.Values[r.First:r.First+r.Instances], false)
+}
+
+// IsFinal reports whether a run may end in a state. It calls evaluate only if the model has a final cover.
+func (t *Table) IsFinal(evaluate func() *model.Evaluation) bool {
+	return slices.ContainsFunc(t.Covers, func(c Cover) bool {
+		return c.final && slices.Contains(evaluate().Values[c.First:c.First+c.Instances], true)
+	})
 }
 
 // Has reports whether there is a row of the given kind.

@@ -101,7 +101,7 @@ func (w *Worker) InspectFailures(depth int, found *property.Findings) (stepFails
 }
 
 // Deadlocked reports whether a state with the given successors is a deadlock.
-// Only reliable steps count as a way out, including one that only lacks a token.
+// Only reliable steps count as a way out, including one that only lacks a token. A final state needs none.
 func (w *Worker) Deadlocked(state []uint64, out *model.Successors) bool {
 	selfLoops := 0
 	for i, id := range out.Instances {
@@ -116,8 +116,10 @@ func (w *Worker) Deadlocked(state []uint64, out *model.Successors) bool {
 	if w.enabledSteps(state) != selfLoops || w.OutOfTokens(state) {
 		return false
 	}
-	m, ok := w.Machine.(model.Mover)
-	return !ok || selfLoops == 0 || !m.Moves(state)
+	if m, ok := w.Machine.(model.Mover); ok && selfLoops > 0 && m.Moves(state) {
+		return false
+	}
+	return !w.pool.Table.IsFinal(func() *model.Evaluation { return w.Evaluate(state) })
 }
 
 // OutOfTokens reports whether the bound on tokens alone disables a rule in a state. What

@@ -21,6 +21,9 @@ func (c *checker) annotations() {
 		if r.Ann.Fault != nil {
 			c.faultAnnotation(r, kinds)
 		}
+		if r.Ann.Fault != nil && r.Ann.Optional {
+			c.Errorf(r.Ann.Fault, "annotation", "remove one of the two; no goal relies on a fault anyway", "%s cannot be both a fault and optional", r.Describe())
+		}
 		for _, re := range r.Ann.Restarts {
 			c.restartAnnotation(r, re)
 		}
@@ -31,6 +34,27 @@ func (c *checker) annotations() {
 		c.propertyNames()
 	}
 	c.observeAnnotations()
+	c.markAbsent()
+}
+
+// markAbsent sets [syntax.Rule.Absent] for the properties with `when-several`.
+func (c *checker) markAbsent() {
+	simpleTypes := map[string]*syntax.Type{}
+	for _, item := range c.model.Items {
+		if d, isType := item.(*syntax.TypeDecl); isType && d.Type != nil && d.Type.Simple() {
+			simpleTypes[d.Name] = d.Type
+		}
+	}
+	for _, property := range c.model.Properties {
+		name := property.Ann.WhenSeveral
+		switch {
+		case name == nil:
+		case simpleTypes[name.Name] == nil:
+			c.Errorf(name, "annotation", "", "when-several: there is no range, enum or scalarset %s", name.Name)
+		default:
+			property.Absent = simpleTypes[name.Name].Count() < 2
+		}
+	}
 }
 
 // ruleAnnotationExprs resolves the expressions in a rule's annotations, in the

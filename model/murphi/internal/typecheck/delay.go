@@ -10,8 +10,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// delayAnnotations checks that no fault has a deadline and that, if any rule has
-// a delay, every client rule has one.
+// delayAnnotations checks that only reliable rules have a deadline and that, if any rule has
+// a delay, every reliable client rule has one.
 func (c *checker) delayAnnotations() {
 	timed := false
 	for _, r := range c.model.Rules {
@@ -19,6 +19,9 @@ func (c *checker) delayAnnotations() {
 		timed = timed || d != nil
 		if d != nil && d.Latest != nil && r.Ann.Fault != nil {
 			c.Errorf(d, "duration", "write `inf)` for its latest delay", "%s is a fault, and a fault is never forced to happen", r.Describe())
+		}
+		if d != nil && d.Latest != nil && r.Ann.Optional {
+			c.Errorf(d, "duration", "write `inf)` for its latest delay", "%s is optional, so it is never forced to happen", r.Describe())
 		}
 		if d != nil && d.While != nil && whileSeesOrdinal(r) {
 			c.Errorf(d.While, "duration", "do not use that value in the `while` or around the rule",
@@ -29,7 +32,7 @@ func (c *checker) delayAnnotations() {
 		return
 	}
 	for _, r := range c.model.Rules {
-		if r.Ann.Delay == nil && r.Ann.Fault == nil && clientLine(r.Ann.Line) {
+		if r.Ann.Delay == nil && r.Reliable() && clientLine(r.Ann.Line) {
 			c.Errorf(r, "duration", "other rules have delays; write delay [0, inf) if it may take any time",
 				"%s is a client step but has no delay", r.Describe())
 		}
