@@ -287,7 +287,7 @@ func (e Evidence) severity(p checker.PropertyResult) int {
 	switch {
 	case slices.Contains(e.MustHold, p.Name):
 		return 3*tierSize + withinTier
-	case words.LosesData(p.Name):
+	case words.LosesData(p.Name), WritesWithoutLock(p):
 		return 2*tierSize + withinTier
 	case e.Model.guardsData(p):
 		return tierSize + withinTier

@@ -27,6 +27,9 @@ type Exposure struct {
 	SameJob bool
 	// BothAct says how two clients can act as holder at once although storage checks their writes, or is nil.
 	BothAct *FaultEffect
+	// CrossResource says how an old holder can write one resource after a newer holder wrote another,
+	// if a SAFE check did not require that order. It is nil if the model has one resource.
+	CrossResource *FaultEffect
 	// ExtraClient is what one more client does to a SAFE check. It is nil unless a harm was found.
 	ExtraClient *FaultEffect
 	// Enough is for an untimed UNSAFE whose run has a pause or a delay. It may be nil.
@@ -210,7 +213,7 @@ func Classify(res *checker.Result, severe []string) FaultEffect {
 	for _, property := range res.Properties { // the most severe first
 		isSevere := slices.Contains(severe, property.Name)
 		switch {
-		case property.Decision == checker.Violated && isSevere:
+		case property.Decision == checker.Violated && isSevere, WritesWithoutLock(property):
 			return FaultEffect{Outcome: Breaks, Property: property.Name}
 		case property.Decision == checker.Violated:
 			lesser = append(lesser, property.Name)

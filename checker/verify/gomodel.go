@@ -60,7 +60,7 @@ func (c goCheck) run(ctx context.Context) (*report.Report, error) {
 	if note := sys.NoteOnGoals(r); note != "" && !c.isCell() { // a table would repeat it for each column
 		r.Notes = append(r.Notes, note)
 	}
-	if err := c.addAdvice(ctx, r); err != nil {
+	if err := c.addAdvice(ctx, sys, r); err != nil {
 		return nil, err
 	}
 	return r, nil

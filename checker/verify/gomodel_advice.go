@@ -22,12 +22,15 @@ const (
 )
 
 // addAdvice checks the model under other faults than the requested ones. It never changes the verdict.
-func (c goCheck) addAdvice(ctx context.Context, r *report.Report) error {
+func (c goCheck) addAdvice(ctx context.Context, sys *gosystem.System, r *report.Report) error {
 	switch {
 	case c.isCell():
 		return nil
 	case r.Result.Verdict == checker.Safe:
-		return c.addExposure(ctx, r)
+		if err := c.addExposure(ctx, r); err != nil || !sys.OffersCrossResource() {
+			return err
+		}
+		return c.addCrossResource(ctx, r)
 	case r.Violation() != nil:
 		return c.addFaultless(ctx, r)
 	}
@@ -109,6 +112,26 @@ func (c goCheck) addExposure(ctx context.Context, r *report.Report) error {
 		effect.Kind = kind
 		r.Exposure.Faults = append(r.Exposure.Faults, effect)
 	}
+	return nil
+}
+
+// addCrossResource decides the observer's order between resources, under the faults of a SAFE.
+func (c goCheck) addCrossResource(ctx context.Context, r *report.Report) error {
+	c.req.Properties = []string{words.CrossResource}
+	c.req.Fair = false
+	opt := c.adviceOptions()
+	opt.Decisive = words.CrossResource
+	res, err := c.searchAlso(ctx, c.req.Faults, opt)
+	if err != nil {
+		return err
+	}
+
+	effect := report.Classify(res, c.req.Properties)
+	effect.Flags = fmt.Sprintf("verify.Properties(%q)", words.CrossResource)
+	if r.Exposure == nil {
+		r.Exposure = &report.Exposure{Property: r.Result.Properties[0].Name}
+	}
+	r.Exposure.CrossResource = &effect
 	return nil
 }
 

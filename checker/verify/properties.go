@@ -9,7 +9,6 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -32,11 +31,19 @@ func (p *Plan) selectProperties() error {
 	p.Properties, p.skipped = []string{}, nil
 	checked := map[string]bool{}
 	for _, q := range declared {
+		if q.Rule.Absent {
+			continue
+		}
 		if skip := p.skipReason(q, named); skip.Reason != "" {
 			p.skipped = append(p.skipped, skip)
 		} else if !checked[q.Name] { // properties that share a name are checked as one
 			checked[q.Name] = true
 			p.Properties = append(p.Properties, q.Name)
+		}
+	}
+	for _, name := range p.recipe.Untracked {
+		if checked[name] { // it would always hold
+			return &checker.InternalError{Model: p.Target.Name, Reason: "the model does not track " + name}
 		}
 	}
 	p.skipped = slices.DeleteFunc(p.skipped, func(s report.Skipped) bool { return checked[s.Name] })
@@ -75,6 +82,8 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 	case p.Request.Prove && q.Rule.Prop == murphi.Liveness:
 		skip.Reason, skip.Flags = "a proof covers safety only", "lockcheck check"
 	case p.allProperties() || slices.Contains(named, q.Name):
+	case isExtra(q.Rule): // not deselected, because no request needs it
+		skip.Reason = "not checked by default"
 	case len(p.Request.Properties) > 0:
 		skip.Reason, skip.Deselected = "not requested", true
 	case len(named) > 0 || !q.Default:
@@ -221,13 +230,13 @@ func (p *Plan) selectCover() error {
 }
 
 // sortBySeverity puts the results in the order of p.Properties, followed by the
-// implicit properties. A run-time error precedes other violations, which it may cause.
+// implicit properties. A failing step precedes other violations, which it may cause.
 func (p *Plan) sortBySeverity(res *checker.Result) {
 	slices.SortStableFunc(res.Properties, func(a, b checker.PropertyResult) int {
 		return position(p.Properties, a.Name) - position(p.Properties, b.Name)
 	})
 	violated := func(q checker.PropertyResult) bool { return q.Decision == checker.Violated }
-	if i := slices.IndexFunc(res.Properties, func(q checker.PropertyResult) bool { return violated(q) && q.Kind == property.RunTime }); i >= 0 {
+	if i := slices.IndexFunc(res.Properties, report.FailsStep); i >= 0 {
 		failure, first := res.Properties[i], slices.IndexFunc(res.Properties, violated)
 		res.Properties = slices.Insert(slices.Delete(res.Properties, i, i+1), first, failure)
 	}

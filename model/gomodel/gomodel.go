@@ -35,7 +35,10 @@ type Model[S any] struct {
 
 // New returns a model that can begin in any of the given states.
 func New[S any](name string, start S, more ...S) *Model[S] {
-	return &Model[S]{definition.Model[S]{Label: label(name), Starts: slices.Concat([]S{start}, more), AfterStep: new(func(*S))}}
+	return &Model[S]{definition.Model[S]{
+		Label: label(name), Starts: slices.Concat([]S{start}, more),
+		AfterStep: new(func(*S)), Observed: new(definition.Observed[S]),
+	}}
 }
 
 // Step adds an atomic action of a party. It can occur in any state in which guard

@@ -109,10 +109,14 @@ func TestObserverAddsFewStates(t *testing.T) {
 		clitest.TextbookFile("redlock"): releasedTextbook(t, "redlock"),
 		clitest.TextbookFile("zkqueue"): releasedTextbook(t, "zkqueue"),
 	} {
-		now := clitest.Check(t, file, "--faults", "pause,crash", "--property", "all").States
+		withoutLeaving := editedFile(t, file, [2]string{"& !waits_or_works(c)", "& false"})
+		now := clitest.Check(t, withoutLeaving, "--faults", "pause,crash", "--property", "all").States
 		before := clitest.Check(t, released, "--faults", "pause,crash", "--property", "all").States
 		if now == 0 || now > before+before/10 {
 			t.Errorf("%s has %d states, and had %d without the observer", file, now, before)
+		}
+		if all := clitest.Check(t, file, "--faults", "pause,crash", "--property", "all").States; all > now+now/2 {
+			t.Errorf("%s has %d states, but only %d if no client leaves", file, all, now)
 		}
 	}
 }

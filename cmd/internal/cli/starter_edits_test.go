@@ -32,6 +32,7 @@ type editCheck struct {
 	Limit    string // the shortest unsafe pause, or "none"
 	Warns    string // the rules that the warnings are about, in order
 	Error    string // part of the message of exit status 2
+	Says     string // part of the brief result, with spaces for its line breaks
 }
 
 // editedFile writes a copy of a model with the replacements, and returns its path.
@@ -73,6 +74,12 @@ func resultOf(t *testing.T, args ...string) *modelResult {
 		t.Fatalf("%v: %v\n%s", args, err, got.Err)
 	}
 	return r
+}
+
+// briefText returns the brief result of a command, with spaces for its line breaks.
+func briefText(t *testing.T, args ...string) string {
+	t.Helper()
+	return strings.Join(strings.Fields(clitest.Run(t, append(args, "--brief")...).Out), " ")
 }
 
 func readEdits(t *testing.T, file string) (edits []starterEdit) {
@@ -126,7 +133,12 @@ func (c editCheck) run(t *testing.T, file string) editCheck {
 		return c
 	}
 	r := resultOf(t, args...)
-	got := editCheck{Flags: c.Flags, Violates: append(r.Violated(), "")[0]}
+	got := editCheck{Flags: c.Flags, Violates: append(r.Violated(), "")[0], Says: c.Says}
+	if c.Says != "" {
+		if text := briefText(t, args...); !strings.Contains(text, c.Says) {
+			got.Says = text
+		}
+	}
 	for _, w := range r.aboutSteps() {
 		got.Warns = strings.TrimSpace(got.Warns + " " + w.Step)
 	}

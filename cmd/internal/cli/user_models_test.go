@@ -109,7 +109,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		{constant, "lease: 1.5 s;\n" + constant, "write `--! duration LEASE 1.5s \""},
 		{constant, "DRIFT: 1%;\n" + constant, "write `--! duration DRIFT 1% \""},
 		{timer, "every HEARTBEAT", "use `delay`"},
-		{timer, "whatever", "a rule takes atomic, delay, fault, line, restarts, role, say\n"},
+		{timer, "whatever", "a rule takes atomic, delay, fault, line, optional, restarts, role, say\n"},
 		{timer, "while believes(c)", "LATEST] while CONDITION"},
 		{timer, "delay [0, TTL] when believes(c)", "LATEST] while CONDITION"},
 		{timer, "delay [HEARTBEAT]", "needs two bounds"},
@@ -132,7 +132,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		{skew, "SKEW 2sec", "the units are"},
 		{`rule "Work"`, "rule Work", `rule "Work"`},
 		{"version := version + 1;", "version += 1;", "x := x + 1"},
-		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 50), test it first"},
+		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 51), test it first"},
 	} {
 		got := clitest.Run(t, "check", editedFile(t, clitest.HeartbeatFile, [2]string{c[0], c[1]}))
 		if got.Exit != cli.ExitUsage || strings.Count(got.Err, "error:") != 1 || !strings.Contains(got.Err, c[2]) {

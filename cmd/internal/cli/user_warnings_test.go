@@ -162,7 +162,7 @@ func TestModelErrorNamesItsFileOnce(t *testing.T) {
 // A step that fails hides what would follow it.
 func TestRunTimeErrorClaimsNothing(t *testing.T) {
 	file := editedFile(t, clitest.StarterFiles[0], editNamed(t, clitest.StarterFiles[0], "rewrite Acquire and leave out note_grant").Replace...)
-	if got := clitest.Run(t, "check", file, "--brief").Out; !strings.Contains(got, "note_grant(c)") || strings.Contains(got, "Even so") {
+	if got := clitest.Run(t, "check", file, "--brief").Out; !strings.Contains(got, "call note_grant") || strings.Contains(got, "Even so") {
 		t.Error(got)
 	}
 }
@@ -171,12 +171,15 @@ func TestRunTimeErrorClaimsNothing(t *testing.T) {
 func TestFiguresNameARunTimeError(t *testing.T) {
 	always := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "rewrite Acquire and leave out note_grant").Replace...)
 	afterExpiry := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;", "if holder = c then undefine holder; end;"})
-	for file, want := range map[string]string{always: "note_grant(c)", afterExpiry: "undefined"} {
-		if got := clitest.Run(t, "threshold", file).Out; !strings.HasPrefix(got, "THRESHOLD  the model has a run-time error") || !strings.Contains(got, want) {
+	for file, want := range map[string]struct{ answer, detail string }{
+		always:      {"a client can write without the lock", "call note_grant"},
+		afterExpiry: {"the model has a run-time error", "undefined"},
+	} {
+		if got := clitest.Run(t, "threshold", file).Out; !strings.HasPrefix(got, "THRESHOLD  "+want.answer) || !strings.Contains(got, want.detail) {
 			t.Error(got)
 		}
 		got := clitest.Run(t, "map", file, "--faults", "pause=1", "--x", "max-pause=1s..20s:2", "--y", "ttl=20s..40s:2", "--format", "csv").Out
-		if !strings.Contains(got, "run-time error") || !strings.Contains(got, want) {
+		if !strings.Contains(strings.ToLower(got), want.answer) || !strings.Contains(got, want.detail) {
 			t.Error(got)
 		}
 	}

@@ -46,6 +46,7 @@ var rumurCoreChecks = []string{
 	clitest.TextbookFile("redlock") + " --faults crash",
 	clitest.TextbookFile("zkqueue") + " --faults partition",
 	clitest.StarterFiles[0] + " --fencing --workload rmw --reads fenced --faults pause=1",
+	clitest.HeartbeatFile + " --fencing",
 }
 
 var rumurChecks = append([]string{
@@ -56,7 +57,6 @@ var rumurChecks = append([]string{
 	clitest.StarterFiles[0] + " --fencing --faults delay=1,crash=1",
 	clitest.StarterFiles[0] + " --fencing --workload rmw --faults pause",
 	clitest.HeartbeatFile,
-	clitest.HeartbeatFile + " --fencing",
 	clitest.TextbookFile("ttl"),
 	clitest.TextbookFile("ttl") + " --guard reject-lower --faults failover",
 	clitest.TextbookFile("ttl") + " --expiry separate --faults crash",

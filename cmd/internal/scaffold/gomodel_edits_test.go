@@ -21,7 +21,7 @@ const (
 	lockedOut      = "no-wrong-refusal is violated"
 	stuck          = "recoverable is violated"
 	raceIsHidden   = "--- FAIL: TestLockModelNeedsFencing"
-	noGrant        = "after Grant and before End"
+	noGrant        = "no-write-without-lock is violated"
 	lostUpdate     = "no-lost-update is violated"
 	undeclaredRead = "needs Reads: true"
 	unreached      = "INCOMPLETE"
@@ -129,6 +129,7 @@ var goStarterEdits = []struct {
 	{"a paused lease never expires", []string{"working, expire", "working, func(*lockState) {}"}, raceIsHidden},
 	{"a write has no stamp", []string{", Stamp: s.Observer.Stamp(c)", ""}, noGrant},
 	{"acquire is not reported", []string{"s.Observer.Grant(c)", ""}, noGrant},
+	{"a client that finds the lock taken works anyway", withStep("works anyway", "!believes(s) && s.Owner != 0", "s.Client[c].Active = true"), noGrant},
 	{"writes are not reported", []string{"s.Observer.Accept(w.Stamp, data)", ""}, unreached},
 	{"the release of an expired lock is retried for ever", []string{"}\nreset(s)", "reset(s)\n}"}, stuck},
 

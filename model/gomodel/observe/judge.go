@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/model/gomodel"
+	"lockcheck/model/gomodel/internal/definition"
 )
 
 // Judge states the bounds of a model's observer, and adds its properties, the most severe first:
@@ -14,6 +15,9 @@ import (
 //	grant-exclusion   no two jobs have a valid lease at once
 //	no-wrong-refusal  storage never rejects a job with a valid lease
 //	recoverable       every grant can happen, and every job and wait can end
+//
+// With several resources, it adds no-cross-resource-stale-write, which a check includes only if it
+// selects it: an old holder never writes one resource after a newer holder wrote another.
 //
 // A SAFE also needs a run in which a later holder's write is accepted, and one that writes every
 // resource. With Setup.Reads, a write must follow the read of each. The model may add properties of its own.
@@ -41,6 +45,26 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 	m.Recoverable("recoverable", func(s S) bool { return isFinished(observer(s)) })
 	m.Reachable("a later holder's write is accepted", func(s S) bool { return observer(s).replaced })
 	m.Reachable("every resource is written", func(s S) bool { return hasWrittenAll(observer(s)) })
+
+	observed := m.Definition().Observed
+	observed.Busy = func(s S) uint8 { return busyClients(observer(s)) }
+	if start.resources > 1 {
+		observed.OnRequest = append(observed.OnRequest, definition.Condition[S]{
+			Label:     definition.Label{Name: "no-cross-resource-stale-write"},
+			Invariant: true,
+			Holds:     func(s S) bool { return !observer(s).crossedResources },
+		})
+	}
+}
+
+// busyClients returns a bit for each client that waits or is in a job.
+func busyClients(o Observer) (busy uint8) {
+	for i, c := range o.client[:o.clients] {
+		if c.waiting || c.stamp.turn != 0 {
+			busy |= 1 << i
+		}
+	}
+	return busy
 }
 
 func hasWrittenAll(o Observer) bool { return !slices.Contains(o.lastWriter[:o.resources], 0) }
@@ -56,6 +80,5 @@ func isExclusive(o Observer) bool { return o.count(func(c client) bool { return 
 // A lock that merely looks free may be one that nobody can acquire.
 func isFinished(o Observer) bool {
 	running := o.count(func(c client) bool { return !c.stopped })
-	busy := o.count(func(c client) bool { return c.waiting || c.stamp.turn != 0 })
-	return running == 0 || busy == 0 && o.turns == o.lastTurn
+	return running == 0 || busyClients(o) == 0 && o.turns == o.lastTurn
 }

@@ -198,7 +198,7 @@ func TestWrongCallsPanic(t *testing.T) {
 		"needs MayAcquire":     func() { play("A:grant A:grant A:grant B:request") },
 		"stopped for good":     func() { play("A:stop A:grant") },
 		"exactly one Observer": func() { settleReads[[2]Observer]() },
-		"belongs to no job":    func() { play("A:write") },
+		"without the lock":     func() { play("A:write") },
 		"needs Reads: true":    func() { new(New(Setup{Clients: 2, Grants: 3})).Read(0, 0) },
 	} {
 		t.Run(want, func(t *testing.T) {

@@ -5,9 +5,17 @@ import (
 	"unsafe"
 )
 
-// An update is lost if another job writes between a job's read and its write. Counting all writes would
-// show that, but make the states infinite. So writes are counted only within a step. After it, every
-// stamp in the state keeps just whether its read is still current.
+// An update is lost if another job writes between a job's read and its write. So each stamp in the
+// state says whether its read is still current:
+//
+//  1. A reads. The read in its stamp is current.
+//  2. B writes. After that step, the read is outdated in every stamp of another job, such as A's.
+//  3. A writes. Its stamp is outdated, so it overwrites an update that it never read.
+//
+// If A itself had written in step 2, its read would have stayed current.
+//
+// One step may report several reads and writes, and the observer cannot reach the model's stamps
+// until it ends. So within a step it counts the writes, and a read records that count.
 
 // A version is what a job has read of a resource.
 type version uint8

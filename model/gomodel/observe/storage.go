@@ -11,7 +11,8 @@ func (o *Observer) requireResource(resource int) {
 	}
 }
 
-// Stamp returns the stamp for a request that client c sends now.
+// Stamp returns the stamp for a value that client c's job computes now. Keep it with the value if
+// that is sent later, as from a queue.
 func (o *Observer) Stamp(c int) Stamp { return o.clientAt(c).stamp }
 
 // Read reports that a resource serves a read, on which client c's later writes to it depend,
@@ -25,14 +26,29 @@ func (o *Observer) Read(c, resource int) {
 	o.wasRead |= 1 << resource
 }
 
-// Accept reports that a resource accepts a write.
+// unlockedWrite is the value of a panic that a check reports as a violation, and not as an error.
+// Unlike a flag in the observer, it ends the step whichever properties are selected.
+type unlockedWrite struct{}
+
+// FailedAssertion marks the panic for the checker.
+func (unlockedWrite) FailedAssertion() {}
+
+func (unlockedWrite) Error() string {
+	return "observe: a write without the lock; if its client has the lock, call Grant, and take the Stamp when the job computes the value"
+}
+
+// Accept reports that a resource accepts a write. If its stamp is from outside a job, the step ends
+// there, and violates no-write-without-lock.
 func (o *Observer) Accept(write Stamp, resource int) {
 	if write.turn == 0 {
-		panic("observe: this write belongs to no job: take its Stamp when it is sent, after Grant and before End")
+		panic(unlockedWrite{})
 	}
 	o.requireResource(resource)
 	previous := o.lastWriter[resource]
 	o.stale = o.stale || write.turn < previous
+	for other, turn := range o.lastWriter[:o.resources] {
+		o.crossedResources = o.crossedResources || other != resource && write.turn < turn
+	}
 	o.replaced = o.replaced || previous != 0 && write.turn > previous
 	o.lastWriter[resource] = write.turn
 

@@ -38,9 +38,9 @@ func VerdictClaim(r *report.Report) []string {
 			return nonEmpty(first, countText(r, q))
 		}
 		if r.GoModel { // no format may hide that the data is safe
-			return nonEmpty(first, scene.LoopText(q.Trace), mostSevere(r, r.Violation()), Start(r, q))
+			return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), mostSevere(r, r.Violation()), Start(r, q))
 		}
-		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
+		return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
@@ -91,7 +91,7 @@ func Circumstances(r *report.Report) []string {
 	case r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil:
 		reason = Reason(q)
 	}
-	return append(nonEmpty(scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, mostSevere(r, q), Start(r, q)), RequirementFigures(r)...)
+	return append(nonEmpty(scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, mostSevere(r, q), Start(r, q)), RequirementFigures(r)...)
 }
 
 // mostSevere says what becomes of the most severe property where a lesser violation is shown.
@@ -102,7 +102,7 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	switch {
 	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData && !r.GoModel || onlyAvailability(r):
 		return ""
-	case shown.Kind == "run-time": // a step that fails ends its run, so nothing is known to hold
+	case report.FailsStep(*shown): // a step that fails ends its run, so nothing is known to hold
 		return ""
 	case first.Decision == checker.Holds && undecided != nil: // the promise would seem to cover all data
 		return notDecided(r, undecided)
@@ -227,14 +227,15 @@ func allTestedHold(r *report.Report) string {
 
 // Untested says why the search could not have violated a property that it reports as holding, or returns "".
 func Untested(r *report.Report, q checker.PropertyResult) string {
-	failed := func(p checker.PropertyResult) bool { return p.Kind == "run-time" && p.Decision == checker.Violated }
 	needed := r.Meanings[q.Name].MinClients
 	switch {
 	case q.Decision != checker.Holds:
 		return ""
 	case r.Clients > 0 && r.Clients < needed && r.Result.Proof == nil:
 		return fmt.Sprintf("untested: it needs --clients %d", needed)
-	case slices.ContainsFunc(r.Result.Properties, failed): // the error ends a run, or the property's own evaluation
+	case slices.ContainsFunc(r.Result.Properties, report.WritesWithoutLock):
+		return "untested beyond the write without the lock"
+	case slices.ContainsFunc(r.Result.Properties, report.FailsStep): // the error ends a run, or the property's own evaluation
 		return "untested beyond the run-time error"
 	}
 	return ""
@@ -259,6 +260,9 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 		return "the model itself runs without an error"
 	case "deadlock":
 		return "every reachable state has a next step"
+	}
+	if q.Name == words.WriteWithoutLock {
+		return words.UnlockedWrite().Holds
 	}
 	return r.Meanings[q.Name].Says
 }

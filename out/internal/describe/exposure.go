@@ -78,7 +78,7 @@ func Except(r *report.Report) (clause string, more int) {
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", 0
 	}
-	if len(breaking(e.Faults)) == 0 && !losesUpdate(e.Reading) && !extraClientBreaks(e) {
+	if len(breaking(e.Faults)) == 0 && !losesUpdate(e.Reading) && !extraClientBreaks(e) && !crossesResources(e) {
 		return "", 0
 	}
 
@@ -145,6 +145,9 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	}
 	if extraClientBreaks(e) { // it needs no further fault, so it comes before those
 		risks = append(risks, extraClientRisk(r))
+	}
+	if crossesResources(e) {
+		risks = append(risks, crossResourceRisk(e))
 	}
 	risks = append(risks, faultRisks(r, fold)...)
 	if e.ExtraClient != nil && !extraClientBreaks(e) {
@@ -245,6 +248,10 @@ func Open(r *report.Report) (facts Facts) {
 		facts = facts.With("Undecided", topic+"; run "+followUp(r, "explain"))
 	case timeLimitUndecided(r):
 		facts = facts.With("Undecided", "a time limit; run "+followUp(r, "threshold"))
+	}
+
+	if order := e.CrossResource; order != nil && order.Outcome == report.NotDecided {
+		facts = facts.With("Undecided", "the order of writes to different resources; use "+order.Flags)
 	}
 
 	if topics := adviceTopics(r, e); topics != nil && e.Size != "" {

@@ -94,6 +94,9 @@ func Chain(chain []scene.Point) string {
 // Reason is [Falsified] for a property of any kind.
 func Reason(q *checker.PropertyResult) string {
 	w := q.Trace.Why
+	if report.WritesWithoutLock(*q) {
+		return unlockedWrite(q.Trace)
+	}
 	if q.Trace.Loop != nil {
 		return cmp.Or(w.Expr, q.Name) + " stays false forever"
 	}

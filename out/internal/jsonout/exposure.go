@@ -20,6 +20,7 @@ type (
 		Size     string            `json:"checked_with,omitempty"`
 		SameJob  bool              `json:"same_job,omitempty"`
 		Client   *jsonExtraClient  `json:"extra_client,omitempty"`
+		Cross    *jsonReading      `json:"cross_resource,omitempty"`
 	}
 	jsonExtraClient struct {
 		Flags    string         `json:"flags"`
@@ -82,6 +83,9 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 	j.SameJob = e.SameJob
 	if client := e.ExtraClient; client != nil {
 		j.Client = &jsonExtraClient{client.Flags, client.Outcome, client.Property}
+	}
+	if order := e.CrossResource; order != nil {
+		j.Cross = &jsonReading{order.Outcome, order.Flags}
 	}
 	if e.Lease != nil {
 		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal}

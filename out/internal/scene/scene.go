@@ -66,7 +66,7 @@ type Step struct {
 
 	Highlighted bool   // it sets the checked variant apart
 	Remark      string // says how, or is empty
-	rejects     bool   // its rule only rejects a write, so its sentence says that
+	rejects     bool   // its sentence says that it rejects a write
 }
 
 // Counterexample returns the violated property to show. It returns nil if there
@@ -149,7 +149,7 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 // markSteps copies to the steps what a report knows of their rules.
 func (s *Scene) markSteps(r *report.Report) {
 	for i, instance := range s.Trace.Instances {
-		s.Steps[i].rejects = slices.Contains(r.Roles["reject"], instance.Rule)
+		s.Steps[i].rejects = slices.Contains(r.Roles["reject"], instance.Rule) || saysRejects(&s.Trace.Steps[i])
 	}
 	for _, highlight := range r.Highlights {
 		for i, instance := range slices.Backward(s.Trace.Instances) {
@@ -246,6 +246,7 @@ func (s *Scene) Summary() string {
 		if text += " " + LoopText(s.Trace); s.Trace != s.counterexample {
 			text += ContinuedText(s.counterexample)
 		}
+		text = strings.TrimSpace(text) + " " + StuckText(s.counterexample)
 		return strings.TrimSpace(s.Property + " is violated after " + text)
 	}
 	return s.Title + ": " + text

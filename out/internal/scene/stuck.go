@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -26,6 +27,18 @@ func Continued(r *report.Report, q *checker.PropertyResult) *Scene {
 	}
 	s.Steps[len(s.Steps)-1].Outcome = Stuck
 	return s
+}
+
+// StuckText names the clients that are stuck at the end of a counterexample, or returns "".
+func StuckText(t *checker.Trace) string {
+	clients := t.Why.Clients
+	switch {
+	case len(clients) == 0 || t.Why.Failure != nil:
+		return ""
+	case len(clients) == 1:
+		return clients[0] + " is stuck, and cannot finish its wait or job."
+	}
+	return phrase.And(clients) + " are stuck, and cannot finish their waits or jobs."
 }
 
 // ContinuedText explains the steps that follow the violation, if there are any.

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -104,7 +105,8 @@ func (l *logReader) writes(grants []map[string]int) []Write {
 		target, _ := l.observe(sent, "target_of", c)
 		resource := numberText(target)
 		w := Write{Step: i, Client: c, Resource: resource, Token: numberText(token), Stale: grants[sent][c] < newest[resource]}
-		w.Accepted = !l.hasRole(i, "reject") && (l.hasRole(i, "accept") || !w.Stale || l.stores(i))
+		rejected := l.hasRole(i, "reject") || saysRejects(&l.trace.Steps[i-1])
+		w.Accepted = !rejected && (l.hasRole(i, "accept") || !w.Stale || l.stores(i))
 		remembered, known := l.observe(i-1, "highest", resource)
 		highest := max(seen[resource], remembered)
 		w.Highest = numberText(highest)
@@ -137,6 +139,10 @@ func (l *logReader) sentIn(step int, c string) int {
 	}
 	return sent
 }
+
+// saysRejects reports whether a step's sentence says that storage rejects a write. A rule for both
+// outcomes has no role that could tell, and a picture must not contradict its caption.
+func saysRejects(step *checker.Step) bool { return strings.HasPrefix(step.Say, "storage rejects ") }
 
 // stores reports whether a step changes storage or the history.
 func (l *logReader) stores(step int) bool {

@@ -84,6 +84,7 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 		p.story(scene.Continued(r, r.Paced(example.Property)), p.rows()+briefRows)
 		p.stuckState(r, example.Property)
 		p.blank()
+		p.paragraphs(scene.StuckText(example.Property.Trace))
 		p.paragraphs(describe.Start(r, example.Property))
 		if !r.GoModel {
 			p.command("See why", describe.CheckCommand(r, example.Check.Command))

@@ -144,7 +144,7 @@
   replace:
     - ["note_grant(c);", ""]
   checks:
-    - {flags: --pause 20s, violates: no-run-time-error, warns: grant-exclusion}
+    - {flags: --pause 20s, violates: no-write-without-lock, warns: grant-exclusion}
 
 - name: let the owner acquire its own row
   why: After a crash the statement sets a new expiry time, so the old one does not matter.

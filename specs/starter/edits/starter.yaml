@@ -173,8 +173,8 @@
   replace:
     - ["note_grant(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error, warns: grant-exclusion}
-    - {flags: --property no-stale-write, violates: no-run-time-error}
+    - {flags: "", violates: no-write-without-lock, warns: grant-exclusion}
+    - {flags: --property no-stale-write, violates: no-write-without-lock}
 
 - name: take the row by force, without note_grant
   why: The new holder would look older than the last one.
@@ -186,7 +186,7 @@
         begin holder := c; version := version + 1; token[c] := version; phase[c] := working; end;
         rule "Work"
   checks:
-    - {flags: --fencing, violates: no-run-time-error}
+    - {flags: --fencing, violates: no-write-without-lock}
 
 - name: take the row by force, with note_grant
   why: The old holder is not told, but its token is lower.
@@ -228,7 +228,7 @@
   replace:
     - ["sent[c].stamp := stamp_of(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error}
+    - {flags: "", violates: no-write-without-lock}
 
 - name: add timers, and leave the condition of Expire
   why: The lease then begins with the pause, and the limit misses the 4 s of work before it.
@@ -618,3 +618,147 @@
     - ["!paused[c] ==> begin reset(c);", "!paused[c] ==> begin reset(c); note_stop(c);"]
   checks:
     - {flags: --fencing --faults crash, violates: no-run-time-error}
+
+# Waiters that sleep until they get a message.
+
+- name: watch the row in the step that finds it taken
+  why: No release can come between the two, and each release or expiry wakes every watcher.
+  replace:
+    - &watchPhases ["idle, working", "idle, refused, watching, working"]
+    - &wake
+      - "procedure reset("
+      - |-
+        procedure wake();
+        begin for d: client do if phase[d] = watching then phase[d] := idle; end; end; end;
+        procedure reset(
+    - &releaseWakes ["if holds(c) then undefine holder; end;", "if holds(c) then undefine holder; wake(); end;"]
+    - &expiryWakes ["note_expiry(c);", "note_expiry(c); wake();"]
+    - &watchRules
+      - "  rule \"Work\""
+      - |-
+        rule "Refuse"  --! line C6 say "{c} finds the row taken"
+          runs(c, idle) & !isundefined(holder) ==> begin phase[c] := refused; note_request(c); end;
+        rule "Watch"  --! line C7 say "{c} starts to watch"
+          runs(c, refused) ==> begin phase[c] := watching; end;
+        rule "Work"
+    - ["phase[c] := refused;", "phase[c] := watching;"]
+  checks:
+    - {flags: --fencing --faults none}
+    - {flags: --fencing --faults none --clients 3 --deadlock stuck}
+    - {flags: --fencing}
+
+- name: start to watch in a later step
+  why: The waiter misses a release between the two. The holder would wake it by locking again, but may never do so.
+  replace: [*watchPhases, *wake, *releaseWakes, *expiryWakes, *watchRules]
+  checks:
+    - {flags: --fencing --faults none, violates: recoverable, says: "without any fault. B is stuck"}
+    - {flags: --fencing --faults none, violates: recoverable, says: "B starts to watch [STILL STUCK]"}
+    - {flags: --fencing --faults none --property no-deadlock, violates: no-deadlock}
+
+- name: start to watch in a later step, and time out
+  why: A timeout that is optional does not hide the missed release.
+  replace:
+    - *watchPhases
+    - *wake
+    - *releaseWakes
+    - *expiryWakes
+    - *watchRules
+    - ["  rule \"Release\"", "rule \"Timeout\" --! optional\n runs(c, watching) ==> begin reset(c); end;\n  rule \"Release\""]
+  checks:
+    - {flags: --fencing --faults none, violates: recoverable}
+
+- name: a client that has left acquires the row
+  why: The observer has excused it, so the model must say what is wrong.
+  replace:
+    - ["runs(c, idle) & isundefined(holder)", "phase[c] = idle & isundefined(holder)"]
+  checks:
+    - {flags: --fencing --faults none, violates: no-run-time-error, says: this client has left}
+
+# What the observer says, and what it does not judge.
+
+- name: work although the row is taken
+  why: That is the lock's bug, whichever properties are selected.
+  replace:
+    - - "  rule \"Work\""
+      - |-
+        rule "Timeout"  --! line C6
+          runs(c, idle) & !isundefined(holder) & !holds(c) ==> begin phase[c] := working; end;
+        rule "Work"
+  checks:
+    - {flags: --fencing, violates: no-write-without-lock, says: "a client can write without the lock"}
+    - {flags: --fencing --property grant-exclusion, violates: no-write-without-lock, says: "B wrote without the lock. If it did acquire the lock, call note_grant"}
+
+- name: storage compares the wrong way round, and says so
+  why: The step names its outcome.
+  replace:
+    - ["t >= newest", "t <= newest"]
+  checks:
+    - {flags: --fencing, violates: no-wrong-refusal, warns: no-stale-write Accept, says: "storage rejects A's write with token 1 [VIOLATION]"}
+
+- name: a second resource with a token of its own
+  why: Each resource is in order, which is enough if they are independent.
+  replace:
+    - &secondResource ["{ data }", "{ data, index }"]
+    - ["  phase: array", "  indexed: token_t;  --! owner storage\n  phase: array"]
+    - ["note_start();", "note_start(); indexed := 0;"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Index"  --! line C6
+          runs(c, ready) & token[c] >= indexed ==> begin indexed := token[c]; note_accept(stamp_of(c), index); end;
+        rule "Release"
+  checks:
+    - {flags: --fencing --faults pause, says: "after a newer holder wrote another --property no-cross-resource-stale-write"}
+    - {flags: --fencing --faults pause --property no-cross-resource-stale-write, violates: no-cross-resource-stale-write}
+    - {flags: --fencing --faults pause --property all, violates: no-cross-resource-stale-write}
+
+- name: a second resource that shares the token
+  why: Either write fences off the old holder.
+  replace:
+    - *secondResource
+    - - "  rule \"Release\""
+      - |-
+        rule "Index"  --! line C6
+          runs(c, ready) & accepts(token[c]) ==> begin newest := token[c]; note_accept(stamp_of(c), index); end;
+        rule "Release"
+  checks:
+    - {flags: --fencing --faults pause --property all}
+
+- name: write again while the first write is delayed
+  why: The observer does not order a job's own writes, as the guide says.
+  replace:
+    - ["  rule \"Release\"", "rule \"Retry\" runs(c, done) & holds(c) & sent[c].delayed ==> begin phase[c] := working; end;\n  rule \"Release\""]
+  checks:
+    - {flags: --fencing --workload rmw --reads fenced --faults delay}
+
+- name: a thread sends a queued value with the current token
+  why: The value is an earlier job's, so its stamp is from when that job computed it.
+  replace:
+    - ["  phase: array", "  queued: array [client] of write_t;  --! owner client\n  phase: array"]
+    - ["note_start();", "note_start(); clear queued;"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Queue"  --! line C6
+          runs(c, ready) & !queued[c].pending ==> begin queued[c].pending := true; queued[c].stamp := stamp_of(c); phase[c] := done; end;
+        rule "Flush"  --! line C7
+          queued[c].pending & !paused[c] & token[c] != 0 & accepts(token[c]) ==>
+        begin newest := token[c]; note_accept(queued[c].stamp, data); clear queued[c]; end;
+        rule "Release"
+  checks:
+    - {flags: --fencing --faults pause, violates: no-stale-write}
+
+- name: storage compares the revision that the job read
+  why: An old holder may write after a newer one, but only a value that includes the newer one's.
+  replace:
+    - ["  phase_t:", "  revision_t: 0..TOP;  --! ordinal\n  phase_t:"]
+    - ["token: token_t; stamp", "token: token_t; seen: revision_t; stamp"]
+    - ["  phase: array", "  revision: revision_t;  --! owner storage\n  seen: array [client] of revision_t;  --! owner client\n  phase: array"]
+    - ["note_start();", "note_start(); revision := 0; clear seen;"]
+    - ["note_read(c, data);", "note_read(c, data); seen[c] := revision;"]
+    - ["sent[c].pending := true;", "sent[c].pending := true; sent[c].seen := seen[c];"]
+    - ["note_end(c);", "note_end(c); seen[c] := 0;"]
+    - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & revision < TOP ==>"]
+    - ["if accepts(sent[c].token) then", "if sent[c].seen = revision then revision := revision + 1;"]
+    - ["note_reject(sent[c].stamp);", ""]
+  checks:
+    - {flags: --workload rmw --faults pause, violates: no-stale-write}
+    - {flags: --workload rmw --faults pause --property no-lost-update}

@@ -117,7 +117,7 @@
     - [" & turns < TOP", ""]
     - ["note_grant(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error, warns: grant-exclusion}
+    - {flags: "", violates: no-write-without-lock, warns: grant-exclusion}
 
 - name: keep the keys of a split vote until the time is up
   why: Nobody has a majority, but the keys expire.

@@ -139,7 +139,7 @@
     - [" & turns < TOP", ""]
     - ["note_grant(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error, warns: grant-exclusion}
+    - {flags: "", violates: no-write-without-lock, warns: grant-exclusion}
 
 - name: release early if there is nothing to write
   why: A client that has released does not hold the lock, whatever is left of its TTL.

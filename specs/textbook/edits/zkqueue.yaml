@@ -112,8 +112,8 @@
   replace:
     - ["watched[c] := 0; phase[c] := listing;", "watched[c] := 0; phase[c] := working;"]
   checks:
-    - {flags: --faults none, violates: no-run-time-error}
-    - {flags: --faults none --property grant-exclusion, violates: no-run-time-error}
+    - {flags: --faults none, violates: no-write-without-lock}
+    - {flags: --faults none --property grant-exclusion, violates: no-write-without-lock}
 
 - name: release early if there is nothing to write
   why: The next znode starts afresh.
@@ -174,3 +174,18 @@
   checks:
     - {flags: --fencing}
     - {flags: --fencing --faults pause --property no-lost-update}
+
+- name: a waiter ignores that its own znode is gone
+  why: It watches for ever. The run ends with its steps, although a third client has done less.
+  replace:
+    - ["writing, done }", "writing, done, spinning }"]
+    - ["(stalled(c) | !connected[c] |", "(stalled(c) | !connected[c] | phase[c] = watching |"]
+    - ["phase[c] != idle & phase[c] != writing &", "(phase[c] = working | phase[c] = done) &"]
+    - - "  rule \"Write\""
+      - |-
+        rule "Spin"  --! line C4 say "{c} misses its znode, and watches again"
+          (runs(c, listing) | runs(c, spinning)) & connected[c] & znode[c] = 0 ==> begin phase[c] := spinning; end;
+        rule "Write"
+  checks:
+    - {flags: --fencing --faults none --clients 3, violates: recoverable, says: B is stuck}
+    - {flags: --fencing --faults none --clients 3, violates: recoverable, says: "B misses its znode, and watches again [STILL STUCK]"}

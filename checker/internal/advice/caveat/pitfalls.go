@@ -28,7 +28,7 @@ func AddWarnings(ctx context.Context, config *subject.Config, r *report.Report) 
 // reports whether there is one.
 func AddRunTimeError(config *subject.Config, figures *report.Report, res *checker.Result) bool {
 	for _, q := range res.Properties {
-		if q.Kind != "run-time" || q.Trace == nil || q.Trace.Why.Failure == nil {
+		if !report.FailsStep(q) || q.Trace == nil || q.Trace.Why.Failure == nil {
 			continue
 		}
 		const fix = "Correct the model before you rely on these figures."
@@ -36,9 +36,14 @@ func AddRunTimeError(config *subject.Config, figures *report.Report, res *checke
 		at := failure.At.Start
 		text := fmt.Sprintf("The model has a run-time error, which counts as unsafe (%s): %s. %s", check{config}.line(at), failure.Detail, fix)
 		warning := report.Caveat{Kind: report.CaveatApproximate, Text: text, Step: report.RunTimeError, File: at.File, Line: at.Line, Fix: fix}
+		if report.WritesWithoutLock(q) {
+			warning.Step = q.Name
+			warning.Fix = "If it did acquire the lock, call note_grant there."
+			warning.Text = "A client can write without the lock, which counts as unsafe. " + warning.Fix
+		}
 
 		figures.CaveatList = slices.Insert(figures.CaveatList, 0, warning)
-		figures.Caveats = slices.Insert(figures.Caveats, 0, text)
+		figures.Caveats = slices.Insert(figures.Caveats, 0, warning.Text)
 		return true
 	}
 	return false
@@ -70,7 +75,7 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 	}
 	if !options.Safe {
 		// A step that fails is a dead end too, but the result already shows its cause.
-		options.Stuck = violatesKind(res, "liveness") && !violatesKind(res, "run-time")
+		options.Stuck = violatesKind(res, "liveness") && !slices.ContainsFunc(res.Properties, report.FailsStep)
 		options.Refuses = probe.Of(c.Model, res).Violates("no-wrong-refusal")
 		// A violated property can evidently fail, so it needs no examination.
 		options.Properties = slices.DeleteFunc(slices.Clone(c.Properties), probe.Of(c.Model, res).Violates)

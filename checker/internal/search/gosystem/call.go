@@ -37,9 +37,13 @@ func (s *System) enables(st *step, state []uint64) bool {
 	return st.isEnabled(state)
 }
 
-// successor returns the state after an enabled step, or nil if its effect panics.
+// successor returns the state after an enabled step, or nil if its effect panics or writes without the lock.
 func (s *System) successor(st *step, state []uint64) []uint64 {
-	defer s.catchPanic(&st.label, state)
+	defer func() {
+		if value := recover(); value != nil && !isUnlockedWrite(value) {
+			s.recordPanic(st.label, state, value)
+		}
+	}()
 	next := slices.Clone(state)
 	st.apply(next)
 	s.clearPadding(next)

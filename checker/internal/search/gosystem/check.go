@@ -37,11 +37,12 @@ func (s *System) Check(search func(model.System) (*checker.Result, error)) (*rep
 
 	// The only run-time error is a panic, which has become an error above.
 	res.Properties = slices.DeleteFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Name == report.RunTimeError })
+	res.Properties = withAssertionFirst(res.Properties)
 	for _, p := range res.Properties {
 		if p.Trace == nil {
 			continue
 		}
-		if err := s.replay(p.Name, p.Trace); err != nil {
+		if err := s.replay(p); err != nil {
 			return nil, err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/fair"
+	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 )
 
@@ -23,6 +24,10 @@ func (s *System) RequireFairGoals(ctx context.Context, res *checker.Result, opt 
 		}
 	}
 	if goals == nil {
+		return nil
+	}
+	if slices.ContainsFunc(res.Properties, report.WritesWithoutLock) { // that step would look like the end of a run
+		leaveUndecided(res, goals, res.Limit)
 		return nil
 	}
 

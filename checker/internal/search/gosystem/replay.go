@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/trace"
 	"lockcheck/model"
 	"lockcheck/model/gomodel"
@@ -15,15 +16,23 @@ import (
 
 // replay adds sentences and values to a counterexample, and confirms that the
 // property's condition is false at its end.
-func (s *System) replay(property string, t *checker.Trace) error {
+func (s *System) replay(property checker.PropertyResult) error {
+	t := property.Trace
 	state := s.starts()[t.StartInstance]
 	t.Start = s.describeState(state)
 	t.StartRule = s.describeStart(state)
 
 	t.Steps = nil
-	for _, instance := range t.Instances {
+	for i, instance := range t.Instances {
 		st := s.steps[instance.Rule]
 		next := s.take(st, state)
+		if mustFail := report.WritesWithoutLock(property) && i == len(t.Instances)-1; mustFail {
+			if next != nil || !s.enables(st, state) {
+				return s.impure(st.label, state)
+			}
+			s.endWithUnlockedWrite(t, instance.Rule, state)
+			return s.panicked
+		}
 		if next == nil {
 			return s.impure(st.label, state)
 		}
@@ -32,21 +41,36 @@ func (s *System) replay(property string, t *checker.Trace) error {
 	}
 
 	for _, c := range s.conditions {
-		if c.Name != property {
+		if c.Name != property.Name {
 			continue
 		}
 		if s.test(c.label, c.holds, state) {
 			return s.impure(c.label, state)
 		}
 		if c.kind == murphi.Liveness && t.Loop == nil {
+			if c.Name == observerGoal {
+				t.Why.Clients = s.stuckClients(t)
+			}
 			t.Continued = s.continued(t, state)
 		}
 	}
 	return s.panicked
 }
 
+// endWithUnlockedWrite adds the step that fails. There is no state after it for Says, so it has its fixed sentence.
+func (s *System) endWithUnlockedWrite(t *checker.Trace, rule int, state []uint64) {
+	st := s.steps[rule]
+	step := s.describeStepAs(st.Name, rule, state, state)
+	step.Failure = new(unlockedWrite)
+	t.Steps = append(t.Steps, step)
+	t.Why.Failure = step.Failure
+	if isClient(st.party) {
+		t.Why.Clients = []string{st.party}
+	}
+}
+
 // continued extends a trace whose last state is stuck, to show what the parties then do in vain,
-// such as one round of retries. It returns nil if they can do nothing.
+// such as one round of retries. If it is known who is stuck, the steps are theirs. It returns nil if they can do nothing.
 func (s *System) continued(t *checker.Trace, state []uint64) *checker.Trace {
 	const maxSteps = 8
 	longer := *t
@@ -56,7 +80,7 @@ func (s *System) continued(t *checker.Trace, state []uint64) *checker.Trace {
 	seen := map[string]bool{}
 	for len(seen) < maxSteps && !seen[keyOf(state)] {
 		seen[keyOf(state)] = true
-		rule, next := s.nextAttempt(state)
+		rule, next := s.nextAttempt(state, t.Why.Clients)
 		if next == nil {
 			break
 		}
@@ -72,10 +96,11 @@ func (s *System) continued(t *checker.Trace, state []uint64) *checker.Trace {
 }
 
 // nextAttempt returns the first reliable step that is enabled, and the state after it. It prefers
-// a step that changes the state. The state is nil if there is no such step.
-func (s *System) nextAttempt(state []uint64) (rule int, after []uint64) {
+// a step that changes the state. The state is nil if there is no such step. Unless parties is nil,
+// the step is one of theirs.
+func (s *System) nextAttempt(state []uint64, parties []string) (rule int, after []uint64) {
 	for i, st := range s.steps {
-		if !st.isReliable() {
+		if !st.isReliable() || parties != nil && !slices.Contains(parties, st.party) {
 			continue
 		}
 		next := s.take(st, state)
@@ -105,8 +130,11 @@ func (s *System) describeStart(start []uint64) string {
 
 // describeStep labels a step as the library does: C, S or D for its party, and a number.
 func (s *System) describeStep(rule int, before, after []uint64) checker.Step {
+	return s.describeStepAs(s.sentence(s.steps[rule], before, after), rule, before, after)
+}
+
+func (s *System) describeStepAs(sentence string, rule int, before, after []uint64) checker.Step {
 	st := s.steps[rule]
-	sentence := s.sentence(st, before, after)
 	step := checker.Step{Rule: sentence, Say: sentence, Party: st.party, Actor: "env", Fault: st.fault}
 	step.State = s.describeState(after)
 

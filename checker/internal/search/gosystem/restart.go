@@ -62,7 +62,7 @@ func (p *packedSystem) WithRoom() model.System {
 // These methods implement [model.System]. Each step is a rule with one instance.
 
 func (p *packedSystem) Words() int                              { return p.packing.words }
-func (p *packedSystem) Asserts() int                            { return 0 }
+func (p *packedSystem) Asserts() int                            { return 1 }
 func (p *packedSystem) CoverStmts() int                         { return 0 }
 func (p *packedSystem) PermSize() int                           { return 0 }
 func (p *packedSystem) PermBlocks() []int                       { return nil }

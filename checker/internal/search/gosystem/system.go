@@ -14,6 +14,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 )
 
@@ -159,7 +160,7 @@ func (s *System) enable(kind string, budget int) {
 	s.config.Faults = append(s.config.Faults, fault)
 }
 
-// SelectProperties keeps only the named properties. No name, or "all", keeps them all.
+// SelectProperties keeps only the named properties. "all" keeps them all, and no name keeps the default ones.
 func (s *System) SelectProperties(names []string) error {
 	var declared []string
 	for _, c := range s.conditions {
@@ -168,19 +169,21 @@ func (s *System) SelectProperties(names []string) error {
 		}
 	}
 	for _, name := range names {
-		if name != "all" && !slices.Contains(declared, name) {
+		alwaysChecked := name == words.WriteWithoutLock && s.busy != nil
+		if name != "all" && !alwaysChecked && !slices.Contains(declared, name) {
 			return phrase.Unknown("property", name, declared)
 		}
 	}
-	if len(names) == 0 || slices.Contains(names, "all") {
+	if slices.Contains(names, "all") {
 		return nil
 	}
 
-	for _, name := range declared {
-		if !slices.Contains(names, name) {
-			s.skipped = append(s.skipped, report.Skipped{Name: name, Reason: "not selected"})
-			s.conditions = slices.DeleteFunc(s.conditions, func(c condition) bool { return c.Name == name })
+	s.conditions = slices.DeleteFunc(s.conditions, func(c condition) bool {
+		selected := !c.isProperty() || slices.Contains(names, c.Name) || len(names) == 0 && !c.onRequest
+		if !selected {
+			s.skipped = append(s.skipped, report.Skipped{Name: c.Name, Reason: "not selected"})
 		}
-	}
+		return !selected
+	})
 	return nil
 }

@@ -16,6 +16,16 @@ type Model[S any] struct {
 	// AfterStep points to a function that follows every effect, or to nil. Package observe sets it
 	// through a copy of the definition.
 	AfterStep *func(*S)
+	// Observed is never nil. Package observe fills it in the same way.
+	Observed *Observed[S]
+}
+
+// Observed is what only a model with an observer has.
+type Observed[S any] struct {
+	// Busy returns a bit for each client that waits or is in a job. It may be nil.
+	Busy func(S) uint8
+	// OnRequest are invariants that a check includes only if it selects them.
+	OnRequest []Condition[S]
 }
 
 // EffectOf returns all that a step does to a state.

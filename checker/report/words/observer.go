@@ -1,0 +1,18 @@
+package words
+
+// Names in the observer of the short models, which are the same in Murphi and in Go.
+const (
+	// WriteWithoutLock is the assertion that each accepted write comes from a job.
+	WriteWithoutLock = "no-write-without-lock"
+	// CrossResource is the invariant that orders the writes to different resources.
+	CrossResource = "no-cross-resource-stale-write"
+)
+
+// UnlockedWrite describes [WriteWithoutLock]. [PropertyOf] does not know it, because it is no lesser harm.
+func UnlockedWrite() Property {
+	return Property{
+		Holds: "no client writes without the lock",
+		Fails: "a client can write without the lock",
+		Harm:  "cause a write without the lock",
+	}
+}

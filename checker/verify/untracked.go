@@ -1,0 +1,47 @@
+package verify
+
+import (
+	"slices"
+
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// The flag behind the observer's order between resources nearly doubles the states of a model with two.
+// So a check that does not select that invariant has a model which never sets the flag.
+
+// isExtra reports whether a property is of that kind: no check needs it, unless it selects it.
+func isExtra(property *syntax.Rule) bool {
+	return property.Ann.OnRequest && property.Ann.WhenSeveral != nil
+}
+
+// unrequestedExtras names such properties that the check is sure to omit. p.Model is not checked yet.
+func (p *Plan) unrequestedExtras() (names []string) {
+	selects := func(item syntax.Item) bool {
+		constant, isConst := item.(*syntax.ConstDecl)
+		return isConst && constant.Selects != nil
+	}
+	if p.allProperties() || p.Target.entry().Properties != nil || slices.ContainsFunc(p.Model.Items, selects) {
+		return nil
+	}
+	for _, item := range p.Model.Items {
+		property, isRule := item.(*syntax.Rule)
+		if !isRule || !isExtra(property) || property.Name == "" {
+			continue
+		}
+		isNamed := func(typed string) bool { return fold(typed) == fold(property.Name) }
+		if !slices.ContainsFunc(p.Request.Properties, isNamed) {
+			names = append(names, property.Name)
+		}
+	}
+	return names
+}
+
+// untrack applies [murphi.Untrack] to the named properties of a model that is not checked yet.
+func untrack(m *syntax.Model, names []string) {
+	for _, item := range m.Items {
+		if property, isRule := item.(*syntax.Rule); isRule && isExtra(property) && slices.Contains(names, property.Name) {
+			murphi.Untrack(m, property)
+		}
+	}
+}

@@ -1,0 +1,30 @@
+package describe
+
+import (
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// This file words what only the observer of the short models finds.
+
+// crossesResources reports whether an old holder is known to write one resource after a newer holder wrote another.
+func crossesResources(e *report.Exposure) bool {
+	return e.CrossResource != nil && e.CrossResource.Outcome == report.Breaks
+}
+
+func crossResourceRisk(e *report.Exposure) Risk {
+	return Risk{"an old holder can write one resource after a newer holder wrote another", e.CrossResource.Flags}
+}
+
+// unlockedWrite says who wrote without the lock. A model that does not report a grant looks the same.
+func unlockedWrite(t *checker.Trace) string {
+	writer := "A client"
+	if len(t.Why.Clients) == 1 {
+		writer = t.Why.Clients[0]
+	}
+	hint := "If it did acquire the lock, call note_grant there, and take stamp_of(c) when the job computes the value."
+	if isGoTrace := len(t.Steps) > 0 && t.Steps[0].Party != ""; isGoTrace {
+		hint = "If it did acquire the lock, call Grant there, and take the Stamp when the job computes the value."
+	}
+	return writer + " wrote without the lock. " + hint
+}
