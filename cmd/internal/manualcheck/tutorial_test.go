@@ -18,6 +18,7 @@ func TestTutorial(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	for _, page := range []string{
 		"guides/check-your-settings.md", "guides/fence-with-redis.md", "guides/model-your-lock.md", "guides/model-your-clocks.md",
+		"guides/model-your-waiters.md",
 		"reference/results.md", "reference/timing.md", "reference/ci.md", "reference/config.md", "reference/proofs.md",
 	} {
 		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/"+page) })
