@@ -57,6 +57,8 @@ type Availability struct {
 	Waits []Wait
 	// OwnRetry says that the application retries, so its interval adds to each of Waits.
 	OwnRetry bool
+	// AssumesNoStepBack says that a clock can jump by no given size, so that Waits leave that out.
+	AssumesNoStepBack bool
 	// Shortenings lists the settings that shorten some of Waits.
 	Shortenings []Shortening
 	// RenewedBy names what renews the dead holder's lease and so prolongs the takeover:
@@ -86,6 +88,15 @@ type Wait struct {
 	Plus              string // what adds to Longest and has no known length: "a query's remaining time"
 	Never             bool   // until someone deletes the lock
 	Unknown           string // why, as a clause
+	Setback           string // the part of Longest that a clock adds by stepping back, or empty
+}
+
+// SetbackText returns the clause that follows Longest if a step back is part of it, or "".
+func (w Wait) SetbackText() string {
+	if w.Setback == "" {
+		return ""
+	}
+	return ", including " + w.Setback + " for a clock that steps back"
 }
 
 // Shortening is a setting that shortens the wait after some stops.
@@ -247,6 +258,13 @@ func (a *Availability) ProlongedText() string {
 
 // FailoverText says, as a clause, how long a takeover needs.
 func (a *Availability) FailoverText() string {
+	if a.AssumesNoStepBack && !a.WorstWait().Never {
+		return a.waitText() + ", which assumes that no clock steps back (give its size with --clock-jump)"
+	}
+	return a.waitText() + a.WorstWait().SetbackText()
+}
+
+func (a *Availability) waitText() string {
 	if a.Shortest != "" {
 		return "a waiting client takes over " + a.Shortest + " to " + a.Longest + " after the holder dies"
 	}

@@ -105,10 +105,13 @@
   source: python-zk/kazoo kazoo/protocol/connection.py, kazoo/retry.py
   outage:
     model: reconnect
-    assumes: connection_retry has its defaults, and the holder keeps working while it is disconnected (SUSPENDED)
+    # It pings only after a time without requests, and notices a dead connection only by a ping.
+    assumes: the KazooClient is otherwise idle, connection_retry has its defaults, and the holder keeps working while it is disconnected (SUSPENDED)
     durations: {lease: *granted, renew: RENEW, wait1-min: 60ms, wait1: 140ms, notice-min: NOTICE - 400ms, notice: NOTICE}
     params: {compound: "true", times-out: "true"}
-    cases: [*steps-down]
+    cases:
+      - <<: *steps-down
+        assumes: the KazooClient is otherwise idle, and the holder steps down as soon as it is disconnected (SUSPENDED)
 
 - entries: [consul, consul-check-session, consul-go]
   source: hashicorp/consul api/lock.go, api/session.go
@@ -189,6 +192,8 @@
     model: stalled
     assumes: the other workers stay connected, skipStalledCheck is off, and the job is within maxStalledCount and waits for two checks that are stalledInterval apart
     durations: {lease: TTL, renew: RENEW, interval: STALLEDINTERVAL}
+  # The key that spaces the checks expires by Redis's clock too, so even a small step skips a whole check.
+  setback: "floor(STEP + STALLEDINTERVAL - 1ms, STALLEDINTERVAL)"
   causes:
     # The worker's blocking calls last up to 10s, and share the option.
     - kinds: [silent]

@@ -2,10 +2,12 @@ package describe
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -15,6 +17,47 @@ func Requirements(r *report.Report) (sentences []string) {
 		sentences = append(sentences, q.String())
 	}
 	return sentences
+}
+
+// separateChecks names the faults of a check, which the caller words, and its requirements. An
+// outage has its own model, which has no other fault, and so has a takeover.
+func separateChecks(r *report.Report, faults []string) string {
+	groups := [][]string{faults}
+	for _, q := range r.Requirements {
+		switch takeover := "a takeover within " + q.Value; {
+		case q.Flag == "outage":
+			groups = append(groups, []string{"an outage of " + q.Value})
+		case faults != nil && takeoverHasFaults(r, q):
+			groups[0] = append(slices.Clip(faults), takeover)
+		default:
+			groups = append(groups, []string{takeover})
+		}
+	}
+	return eachAlone(groups...)
+}
+
+// takeoverHasFaults reports whether a takeover was checked with all faults of a report.
+func takeoverHasFaults(r *report.Report, q report.Requirement) bool {
+	stepsBack := q.Availability != nil && q.Availability.WorstWait().Setback != ""
+	return every(r.Config.Faults, func(f report.Fault) bool {
+		return f.Kind == "crash" || f.Kind == "clock-jump" && stepsBack
+	})
+}
+
+// eachAlone joins conditions with "and" only within a group, because only those were checked together.
+func eachAlone(groups ...[]string) string {
+	var texts []string
+	or := " or "
+	for _, group := range groups {
+		texts = append(texts, nonEmpty(phrase.And(group))...)
+		if len(group) > 1 {
+			or = ", or "
+		}
+	}
+	if len(texts) <= 1 {
+		return strings.Join(texts, "")
+	}
+	return series(texts, or) + ", each alone"
 }
 
 // RequirementFigures compares the lock's outage and failover times with the requested ones.
@@ -89,7 +132,7 @@ func outageKinds(kinds []report.OutageKind) string {
 func Takeover(t *report.Tolerances) (sentences []string) {
 	a := cmp.Or(t.Availability, &report.Availability{})
 	for _, wait := range a.Waits {
-		sentences = append(sentences, "After "+stopNames(wait.After)+", "+waitText(wait, a.OwnRetry)+".")
+		sentences = append(sentences, "After "+stopNames(wait.After)+", "+waitText(wait, a.OwnRetry)+wait.SetbackText()+".")
 	}
 
 	// If no wait is known, the lock's safety model still gives a lower bound.
@@ -183,6 +226,8 @@ func assumptions(t *report.Tolerances) []string {
 	switch {
 	case a.Gap == "": // it has both figures
 		all = append(all, "no latency or drift in outage and failover; leases keep running")
+	case a.WorstWait().Setback != "":
+		all = append(all, "no latency, drift or election in the failover")
 	case a.WorstWait().Longest != "": // it has only the failover time
 		all = append(all, "no latency, drift, clock skew or election in the failover")
 	default:

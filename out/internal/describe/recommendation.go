@@ -194,11 +194,15 @@ func requirementsWith(r *report.Recommendation, spare string) string {
 	add("a delay of ", r.Delay)
 	add("a clock jump of ", r.ClockJump)
 	add("a work time of ", r.Work)
-	add("an outage of ", r.Outage)
 
 	var parts []string
-	if survive != nil {
-		parts = append(parts, series(survive, " and ")+spare)
+	switch faults := series(survive, " and "); {
+	case faults != "" && r.Outage != "": // the outage has its own model, which has no other fault
+		parts = append(parts, faults+" as well as an outage of "+r.Outage+" (each alone)"+spare)
+	case r.Outage != "":
+		parts = append(parts, "an outage of "+r.Outage+spare)
+	case faults != "":
+		parts = append(parts, faults+spare)
 	}
 	if r.MaxFailover != "" {
 		parts = append(parts, "a takeover within "+r.MaxFailover)

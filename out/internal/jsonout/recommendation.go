@@ -96,7 +96,7 @@ func availabilityOf(a *report.Availability) *jsonAvailability {
 		Assumptions: append([]string{}, a.Assumptions...), OwnRetry: a.OwnRetry,
 	}
 	for _, w := range a.Waits {
-		j.Waits = append(j.Waits, jsonWait(w))
+		j.Waits = append(j.Waits, jsonWait{w.After, w.Shortest, w.Longest, w.Plus, w.Never, w.Unknown})
 	}
 	for _, s := range a.Shortenings {
 		j.Shortenings = append(j.Shortenings, jsonShortening{s.After, s.Option, s.To, s.Price})

@@ -1,6 +1,7 @@
 package availability
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -126,17 +127,36 @@ func (q requirement) loop(c subject.Check, s setup) (subject.Check, error) {
 	params[q.flag] = q.value
 
 	// The model allows a takeover that is less than 1ms late, so a fraction has to round down.
+	// A loop whose own figure is undecided has no stepped model, and must leave time for the step.
 	required := durationOrZero(q.value)
-	if q.property == failsOver && required%resolution != 0 {
-		params[q.flag] = formatDuration(required.Truncate(resolution))
+	if allowed := max(0, required.Truncate(resolution)-s.setback); q.property == failsOver && allowed != required {
+		params[q.flag] = formatDuration(allowed)
 	}
-	return c.With(subject.Change{Loop: s.file, Faults: q.faults, Durations: params})
+
+	faults := q.faults
+	if s.file == steppedModel {
+		faults += "," + subject.ClockJump
+	}
+	return c.With(subject.Change{Loop: s.file, Faults: faults, Durations: params})
+}
+
+// model is [requirement.setup] once the lock's figures are known.
+func (q requirement) model(c *subject.Config, figures *report.Availability) (setup, error) {
+	s, err := q.setup(c)
+	if err != nil || q.property != failsOver {
+		return s, err
+	}
+	return s.stepped(figures), nil
 }
 
 // LoopOf returns the check of the loop whose result a report of [Check] shows.
 func LoopOf(c subject.Check, r *report.Report) (subject.Check, bool) {
+	figures := &report.Availability{}
+	if len(r.Requirements) > 0 {
+		figures = cmp.Or(r.Requirements[0].Availability, figures)
+	}
 	for _, q := range requirements(&c.Asked) {
-		if s, err := q.setup(c.Config); err == nil && path.Base(s.file) == r.Model.File {
+		if s, err := q.model(c.Config, figures); err == nil && path.Base(s.file) == r.Model.File {
 			loop, err := q.loop(c, s)
 			return loop, err == nil
 		}
@@ -164,7 +184,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	var decided []report.Requirement
 	var conditions report.CaveatList
 	for _, q := range requirements(&c.Asked) {
-		loop, assumes, err := q.check(ctx, c)
+		loop, assumes, err := q.check(ctx, c, figures)
 		if err != nil {
 			return nil, err
 		}
@@ -252,8 +272,8 @@ const verdictZones = 100_000
 
 // check searches the requirement's loop model. It returns the report, and what the product adds
 // to the model's assumptions.
-func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Report, assumes string, err error) {
-	s, err := q.setup(c.Config)
+func (q requirement) check(ctx context.Context, c subject.Check, figures *report.Availability) (r *report.Report, assumes string, err error) {
+	s, err := q.model(c.Config, figures)
 	if err != nil {
 		return nil, "", err
 	}

@@ -147,8 +147,11 @@ func (v *Survey) Outlasts(p *Product, outage time.Duration, kind report.OutageKi
 
 // FailsOver checks whether a waiting client takes over in time.
 func (v *Survey) FailsOver(p *Product, within time.Duration) sweep.Answer {
+	if p.hasLoops() && within < p.setback {
+		return sweep.Unsafe
+	}
 	if p.hasLoops() {
-		return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution))
+		return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution)-p.setback)
 	}
 
 	// Without modelled loops, the declared takeover time decides. An unknown wait is not in time.
@@ -208,6 +211,9 @@ func (v *Survey) AddFailover(a *report.Availability, p *Product) {
 		loop = v.waitInLoop(p)
 	}
 	p.addWaits(a, loop)
+	if a.AssumesNoStepBack {
+		a.Assumptions = append(a.Assumptions, "no clock steps back during a takeover (--clock-jump)")
+	}
 	if p.hasLoops() && a.Longest != "" {
 		a.Claim = p.claim(request.Request{MaxFailover: a.Longest}, false)
 	}
@@ -269,5 +275,11 @@ func (p *Product) claim(r request.Request, violated bool) report.Claim {
 	r.Variant = p.config.Asked.Variant
 	r.Params = p.config.Asked.Params
 	r.LoopOptions = p.config.Asked.LoopOptions
+	if property == failsOver && p.step > 0 {
+		r.ClockJump = p.config.Asked.ClockJump
+		if r.ClockJump == "" { // Params has the size
+			r.Faults = subject.ClockJump
+		}
+	}
 	return report.Claim{Command: r.Command(p.config.Name), Property: property, Violated: violated}
 }

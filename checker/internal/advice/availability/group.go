@@ -32,8 +32,10 @@ type group struct {
 
 	Outage, Failover loop   // the models that decide --outage and --max-failover
 	RenewedBy        string `yaml:"renewed-by"` // see report.Availability
-	Causes           []cause
-	Tune             Tuning
+	// Setback is what a clock that steps back by STEP adds to a takeover, if that is not just STEP.
+	Setback string
+	Causes  []cause
+	Tune    Tuning
 }
 
 // A loop configures one model. Each of its cases that applies overrides its values.

@@ -26,6 +26,10 @@ type Product struct {
 	options  map[string]string   // all of group.Options, by the product's name
 	values   map[string]*big.Rat // durations and options as the product clamps them, by their names in expressions
 
+	steps   clockSteps
+	step    time.Duration // their total size
+	setback time.Duration // what they add to a takeover
+
 	outage, failover setup
 }
 
@@ -35,6 +39,8 @@ type setup struct {
 	durations, params map[string]string
 	uses              []string // the flags and options that those depend on
 	assumes           string   // what the product adds to the model's assumptions, or ""
+
+	setback time.Duration // what a step back adds to the model's own takeover time
 }
 
 // unrelated lists the parameters of the safety specs that change no loop: they concern
@@ -75,7 +81,7 @@ func productWithoutLoops(c *subject.Config) (*Product, error) {
 			options[name] = value
 		}
 	}
-	return (&Product{config: c, group: &group{}, options: options}).With(c.Settings, nil)
+	return (&Product{config: c, group: &group{}, options: options, steps: clockStepsOf(c)}).With(c.Settings, nil)
 }
 
 // productOf returns a product with loop models. A setting that the models do not know is an error,
@@ -112,7 +118,7 @@ func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 			return nil, notModelled(name, value)
 		}
 	}
-	return (&Product{config: c, group: g, options: options}).With(c.Settings, nil)
+	return (&Product{config: c, group: g, options: options, steps: clockStepsOf(c)}).With(c.Settings, nil)
 }
 
 func unreadable(name string) error {
@@ -126,7 +132,7 @@ func notModelled(name, value string) error {
 // With returns the product with other durations, and with some of the options that only the
 // loops use replaced. Its error is like that of [ProductOf].
 func (p *Product) With(settings murphi.Settings, options map[string]string) (*Product, error) {
-	changed := &Product{config: p.config, group: p.group, settings: settings, options: subject.Merged(p.options, options)}
+	changed := &Product{config: p.config, group: p.group, settings: settings, options: subject.Merged(p.options, options), steps: p.steps}
 	err := changed.evaluate()
 	if err != nil {
 		return changed, err
@@ -141,6 +147,7 @@ func (p *Product) With(settings murphi.Settings, options map[string]string) (*Pr
 		return changed, err
 	}
 	changed.failover, err = changed.configure(p.group.Failover)
+	changed.failover.setback = changed.setback
 	return changed, err
 }
 
@@ -213,7 +220,7 @@ func (p *Product) evaluate() error {
 			return fmt.Errorf("not modelled with --%s below %v", name, least)
 		}
 	}
-	return nil
+	return p.evaluateSteps()
 }
 
 // holds reports whether the product's options and parameters meet a condition.

@@ -74,7 +74,7 @@ func TestEveryEntryAndModelIsUsed(t *testing.T) {
 			}
 		}
 	}
-	for _, file := range slices.DeleteFunc(unused, func(file string) bool { return file == declaredModel }) {
+	for _, file := range slices.DeleteFunc(unused, func(file string) bool { return file == declaredModel || file == steppedModel }) {
 		t.Errorf("no entry uses %s", path.Base(file))
 	}
 }

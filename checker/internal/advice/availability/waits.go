@@ -62,7 +62,7 @@ func (p *Product) wait(stop report.Stop, loop report.Wait) (w report.Wait, uses 
 	// A loop model has only a crash. A clean exit may release the lock, so it can have its own wait.
 	exitIsDeclared := stop == report.StopExit && declared.After != nil
 	if p.hasLoops() && !exitIsDeclared {
-		return loop, p.failover.uses
+		return p.withStep(loop), p.failover.uses
 	}
 	if declared.Within == "" {
 		return report.Wait{Never: declared.Never, Unknown: declared.Unknown}, uses
@@ -74,7 +74,11 @@ func (p *Product) wait(stop report.Stop, loop report.Wait) (w report.Wait, uses 
 	if err != nil {
 		return report.Wait{Unknown: err.Error()}, uses
 	}
-	return report.Wait{Longest: formatDuration(length), Plus: declared.Plus}, append(uses, p.namesIn(formula)...)
+	w = report.Wait{Longest: formatDuration(length), Plus: declared.Plus}
+	if p.endsByClock(declared, stop) {
+		w = p.withStep(w)
+	}
+	return w, append(uses, p.namesIn(formula)...)
 }
 
 // declarationFor returns the last declared wait that applies to a stop, and the flags and options
@@ -126,8 +130,9 @@ func (p *Product) addWaits(a *report.Availability, loop report.Wait) {
 
 	hasFigure := slices.ContainsFunc(a.Waits, func(w report.Wait) bool { return w.Longest != "" })
 	a.OwnRetry = hasFigure && p.retry() == ""
+	a.AssumesNoStepBack = hasFigure && p.steps.unsized
 	if whyUnknown(a) == nil {
-		a.Shortest = loop.Shortest
+		a.Shortest = p.withStep(loop).Shortest
 		a.Longest = a.WorstWait().Longest
 	}
 }
@@ -200,7 +205,7 @@ func checkDeclaredTakeover(a *report.Availability, earliest string) error {
 		return nil
 	}
 
-	declared := durationOrZero(a.Longest)
+	declared := withoutStep(a.WorstWait())
 	plausible := declared >= durationOrZero(earliest)
 	if earliest == "never" { // the search may have looked no further than a day
 		earliest = "24h"
@@ -209,7 +214,7 @@ func checkDeclaredTakeover(a *report.Availability, earliest string) error {
 	if plausible {
 		return nil
 	}
-	return fmt.Errorf("`--! takeover` gives %s, but in the model a crash blocks the others for %s or more", a.Longest, earliest)
+	return fmt.Errorf("`--! takeover` gives %s, but in the model a crash blocks the others for %s or more", formatDuration(declared), earliest)
 }
 
 // Confirm returns an error if a user's model contradicts the takeover time that it declares. Tests
@@ -227,5 +232,6 @@ func setUnknown(a *report.Availability, why error) {
 	a.Waits = []report.Wait{{After: report.Stops(), Unknown: why.Error()}}
 	a.Longest = ""
 	a.OwnRetry = false
+	a.AssumesNoStepBack = false
 	a.Shortenings = nil
 }

@@ -43,6 +43,39 @@ func UsedDurations(p *subject.Config) []murphi.DurationSetting {
 	return slices.DeleteFunc(slices.Clone(p.Settings.Durations), unused)
 }
 
+// RulesUsing returns the rules that may fire in a timed check, and whose delay depends on a flag.
+func RulesUsing(p *subject.Config, flag string) []*murphi.Rule {
+	d, exists := p.DurationOf(flag)
+	if !exists {
+		return nil
+	}
+	uses := delayUses(p, d)
+	return slices.DeleteFunc(TimedRules(p), func(r *murphi.Rule) bool { return !uses(r) })
+}
+
+// DurationsAddedBy returns the durations that a timed check depends on only once some parameters
+// are set.
+func DurationsAddedBy(p *subject.Config, params map[string]string) (added []murphi.DurationSetting) {
+	var set []change
+	for _, info := range murphi.Params(p.Model) {
+		if i := slices.Index(info.Values, params[info.Flag]); i >= 0 {
+			set = append(set, change{info.Flag, params[info.Flag], info.Const, int64(i)})
+		}
+	}
+	if set == nil {
+		return nil
+	}
+
+	before, after := TimedRules(p), scenario(p, true, set...).LiveRules()
+	for _, d := range p.Settings.Durations {
+		uses := delayUses(p, d)
+		if slices.ContainsFunc(after, uses) && !slices.ContainsFunc(before, uses) {
+			added = append(added, d)
+		}
+	}
+	return added
+}
+
 // delayUses returns a test of whether a rule's delay depends on d.
 func delayUses(p *subject.Config, d murphi.DurationSetting) func(*murphi.Rule) bool {
 	uses := func(b *murphi.Bound) bool { return mentions(p, b, d.Ann.Name, map[string]bool{}) }
