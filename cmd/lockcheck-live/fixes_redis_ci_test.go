@@ -6,6 +6,8 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -34,6 +36,7 @@ var redisFixes = []fixTrial{
 		"release in one atomic step, which deletes the key only if it has this acquisition's value",
 		"renew in one atomic step, which extends the lease only if it is still the holder's",
 	}},
+	{"Redis: a watchdog", tryWatchdog, []string{"a watchdog renews the holder's own lease"}},
 	{"ShedLock on Redis", tryShedLock, []string{
 		"turn on safeUpdate",
 		"write your own LockProvider with the scripts of `lockcheck code ttl-fencing`, and let storage reject stale tokens",
@@ -118,6 +121,37 @@ func tryRedisOwnerCheck(t *testing.T) {
 	expectNoHarm(t, "the release script", changesLease(r.script("release")))
 	expectHarm(t, "PEXPIRE", changesLease("return redis.call('PEXPIRE', KEYS[1], ARGV[2])"))
 	expectNoHarm(t, "the renewal script", changesLease(r.script("renewal")))
+}
+
+// steppedRedis starts a Redis whose wall clock the test can move.
+func steppedRedis(t *testing.T) *server.Server {
+	s := startServer(t, server.Redis.Stock())
+	if !must(s.UseSteppedClock())(t) {
+		t.Skip("libfaketime is not installed")
+	}
+	return s
+}
+
+// The clock jumps just before a renewal is due. The durations are long, and the clock is stepped
+// to that moment too, so that load does not matter.
+func tryWatchdog(t *testing.T) {
+	const ttl, jump = 8000 * time.Second, 5000 * time.Second
+	check := fmt.Sprintf("check redis --ttl %v --job-time 3100s --clock-jump %v --brief", ttl, jump)
+	output, _ := exec.Command(program, strings.Fields(check)...).Output() // UNSAFE is exit status 1
+	stated := regexp.MustCompile(`(\S+)\s+for\s+the\s+interval\s+between\s+renewals`).FindSubmatch(output)
+	if stated == nil {
+		t.Fatalf("the fix states no interval:\n%s", output)
+	}
+
+	s := steppedRedis(t)
+	r := dialRedis(t, s.Addr)
+	grantedTwice := func(interval time.Duration) bool {
+		r.do("SET", "lock", "A", "PX", ttl.Milliseconds())
+		noError(t, s.StepClock(interval+jump))
+		return r.acquire("B") != 0
+	}
+	expectHarm(t, "a renewal at half the TTL", grantedTwice(ttl/2))
+	expectNoHarm(t, "the stated interval", grantedTwice(must(time.ParseDuration(string(stated[1])))(t)))
 }
 
 var shedLock = fixture("shedlock", `cp testdata/fixes/pom.xml testdata/fixes/LateUnlock.java "$OUT"

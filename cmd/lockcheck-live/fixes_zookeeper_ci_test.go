@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"strconv"
 	"strings"
 	"testing"
@@ -18,6 +19,7 @@ var zooKeeperFixes = []fixTrial{
 		"use the czxid of your own znode as the token",
 		"the parent is never removed",
 	}},
+	{"ZooKeeper: a retried delete", tryRetriedDelete, []string{"a delete is retried until it succeeds or the znode is gone"}},
 }
 
 func dialZooKeeper(t *testing.T, addr string) *zk.Conn {
@@ -48,4 +50,25 @@ func tryCzxid(t *testing.T) {
 	sequence, czxid := hold()
 	expectHarm(t, "the sequence number", staleWriteLands(t, oldSequence, sequence))
 	expectNoHarm(t, "the czxid", staleWriteLands(t, oldCzxid, czxid))
+}
+
+// A's first delete is lost, or else its response is.
+func tryRetriedDelete(t *testing.T) {
+	conn := dialZooKeeper(t, startServer(t, server.ZooKeeper.Stock()).Addr)
+	neverEnds := func(deleteArrives, acceptsGone bool) bool {
+		path := must(conn.Create("/n-", nil, zk.FlagEphemeral|zk.FlagSequence, zk.WorldACL(zk.PermAll)))(t)
+		if deleteArrives {
+			noError(t, conn.Delete(path, -1))
+		}
+		for range 3 {
+			if err := conn.Delete(path, -1); err == nil || acceptsGone && errors.Is(err, zk.ErrNoNode) {
+				stays, _, err := conn.Exists(path)
+				noError(t, err)
+				return stays
+			}
+		}
+		return true
+	}
+	expectNoHarm(t, "a retry after a lost request", neverEnds(false, true))
+	expectCure(t, "end to the retries once the znode is gone", func(fixed bool) bool { return neverEnds(true, fixed) })
 }

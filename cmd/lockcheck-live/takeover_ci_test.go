@@ -136,6 +136,24 @@ func TestTakeoverOnRedis(t *testing.T) {
 	}
 }
 
+func TestTakeoverAfterAStepBack(t *testing.T) {
+	t.Parallel()
+	const ownRetry = 10 * time.Millisecond
+	s := steppedRedis(t)
+	r := dialRedis(t, s.Addr)
+	withoutStep := printedWaits(t, "redis --PX 3000")["kill"].longest
+	printed := printedWaits(t, "redis --PX 3000 --clock-jump 2s")["kill"].longest
+	expectWait(t, withoutStep+time.Second, printed+ownRetry, func() time.Duration {
+		r.do("SET", "lock", "A", "PX", 3000)
+		died := time.Now()
+		noError(t, s.StepClock(-2*time.Second))
+		for r.acquire("B") == 0 {
+			time.Sleep(ownRetry)
+		}
+		return time.Since(died)
+	})
+}
+
 func TestTakeoverOnPostgres(t *testing.T) {
 	t.Parallel()
 	addr := startServer(t, server.Postgres).Addr

@@ -38,7 +38,7 @@ durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 verdict: safe
 assumes: {that: storage checks the token atomically with every write}
 repairs:
-  - {params: {registers: shared}, title: both resources share one highest token}
+  - {params: {registers: shared}, title: "keep both resources in one store, and check their shared highest token in each write's transaction"}
   - {params: {reads: fenced}, title: reads carry the token too}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}

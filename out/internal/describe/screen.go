@@ -22,7 +22,7 @@ type Screen struct {
 
 // ScreenOf returns the text for a table that is [Grouped].
 func ScreenOf(m *report.Matrix) *Screen {
-	caveats := sortCaveats(m, true)
+	caveats := sortCaveats(m, true, true)
 	s := &Screen{
 		Assessments: slices.Concat(summarySentences(m, summaries(m), true), readingSentences(m)),
 		Notes:       slices.Concat(screenLegend(m), caveats.others.Sentences(), scopeNotes(m)),

@@ -92,7 +92,7 @@ func markNotes(m *report.Matrix, brief bool) []string {
 // caveatNotes gives each caveat of the SAFE cells and each warning once, with its protocols. If
 // short, it gives only the condition of an assumption, and no omission of an unmarked cell.
 func caveatNotes(m *report.Matrix, short bool) []string {
-	sorted := sortCaveats(m, short)
+	sorted := sortCaveats(m, short, false)
 	assumed, caveats := sorted.assumed, sorted.others
 	var notes []string
 	for _, same := range groupBy(assumed.texts, func(text string) string { return strings.Join(assumed.names[text], ", ") }) {
@@ -155,8 +155,9 @@ type tableCaveats struct {
 	conditional map[*report.MatrixCell]bool
 }
 
-// sortCaveats collects the caveats that a table does not state in another way.
-func sortCaveats(m *report.Matrix, short bool) tableCaveats {
+// sortCaveats collects the caveats that a table does not state in another way. Only a table
+// that must fit one screen omits the preconditions of a lock that it does not favour.
+func sortCaveats(m *report.Matrix, short, oneScreen bool) tableCaveats {
 	sorted := tableCaveats{conditional: map[*report.MatrixCell]bool{}}
 	all := summaries(m)
 	for _, row := range m.Rows {
@@ -171,7 +172,7 @@ func sortCaveats(m *report.Matrix, short bool) tableCaveats {
 			sorted.conditional[cell] = cell.Contrasted
 			for _, c := range row.Caveats[cell.Faults] {
 				omission := c.Kind == report.CaveatUntested && cell.Qualifier.Mark == "" && !row.GoModel // there it is an idle step
-				minor := c.Kind == report.CaveatPrecondition && !favourite || omission
+				minor := c.Kind == report.CaveatPrecondition && oneScreen && !favourite || omission
 				onlyCondition := !c.IsWarning() && (short || c.Brief == c.Condition)
 				switch {
 				case statedByContrast(m, c):

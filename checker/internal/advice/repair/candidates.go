@@ -96,6 +96,7 @@ func (l *candidateList) add(repair specs.Repair, added candidate) {
 	if !l.suits(repair) {
 		return
 	}
+	repair.Title += reliedOn(l.check, repair.Params)
 	added.Remedy = report.Remedy{Flags: phrase.Flags(repair.Params), Params: repair.Params, Title: repair.Title, NotFor: repair.NotFor}
 
 	repaired := subject.Merged(l.current, repair.Params)

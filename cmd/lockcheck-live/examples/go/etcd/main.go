@@ -1,5 +1,8 @@
 // Command etcd is a concurrency.Mutex with its fencing token. It needs --target etcd
 // and a lease of whole seconds.
+//
+// This lock violates mutual-exclusion: the library checks its deadline only once a second, so
+// session.Done can fire after another client has acquired. Let storage check the token.
 package main
 
 import (
