@@ -60,7 +60,7 @@ var starterEdits = []starterEdit{
 	{"storage remembers a rejected token too", []string{"    else\n", "    else newest := sent[c].token;\n"}, staleWrite},
 	{"storage keeps a token for each client", []string{
 		"newest: token_t;", "newest: array [client] of token_t;", "newest := 0;", "clear newest;", "newest := token[c];", "",
-		"t >= newest", "true", "accepts(sent[c].token)", "sent[c].token >= newest[c]", "newest := sent", "newest[c] := sent",
+		"t >= newest", "true", "if accepts(sent[c].token)", "if sent[c].token >= newest[c]", "newest := sent", "newest[c] := sent",
 	}, staleWrite},
 	{"acquire clears storage's token", []string{"holder := c;", "holder := c; newest := 0;"}, staleWrite},
 	{"release clears storage's token", []string{starterRelease, "newest := 0; " + starterRelease}, staleWrite},
