@@ -34,16 +34,23 @@ func runTool(t *testing.T, dir string, args ...string) {
 	}
 }
 
-// checkOut returns a folder with the source of a release. The manual names its commit.
-func checkOut(t *testing.T, release string) string {
+// commitOf returns the commit of a release, which the manual names.
+func commitOf(t *testing.T, release string) string {
 	t.Helper()
 	names := regexp.MustCompile(" " + regexp.QuoteMeta(release) + ` is (?:commit )?([0-9a-f]+)`)
 	match := names.FindStringSubmatch(referencePage(t, "compatibility.md"))
 	if match == nil {
 		t.Fatalf("compatibility.md names no commit for %s", release)
 	}
+	return match[1]
+}
+
+// checkOut returns a folder with the source of a release, or with the files of it that match the patterns.
+func checkOut(t *testing.T, release string, patterns ...string) string {
+	t.Helper()
 	dir := t.TempDir()
-	runTool(t, root, "git", "archive", "-o", filepath.Join(dir, "source.tar"), match[1])
+	archive := []string{"git", "archive", "-o", filepath.Join(dir, "source.tar"), commitOf(t, release)}
+	runTool(t, root, append(archive, patterns...)...)
 	runTool(t, dir, "tar", "-xf", "source.tar")
 	return dir
 }
@@ -58,11 +65,16 @@ func build(t *testing.T, source string) program {
 	return program(path)
 }
 
-func (p program) run(t *testing.T, dir, args string) (status int, output string) {
-	t.Helper()
+func (p program) command(t *testing.T, dir, args string) *exec.Cmd {
 	cmd := exec.CommandContext(t.Context(), string(p), strings.Fields(args)...)
 	cmd.Dir = dir
 	cmd.Env = []string{"XDG_CACHE_HOME=" + dir, "HOME=" + dir, "GOMAXPROCS=1"}
+	return cmd
+}
+
+func (p program) run(t *testing.T, dir, args string) (status int, output string) {
+	t.Helper()
+	cmd := p.command(t, dir, args)
 	text, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
 		t.Fatal(err)

@@ -51,6 +51,7 @@ func TestAgreesWithRelease(t *testing.T) {
 			c := &comparison{today: today, library: library, released: build(t, checkOut(t, release))}
 			c.notes = readCorrections(referencePage(t, "upgrading.md"), release)
 			t.Cleanup(func() { c.requireEveryKind(t) })
+			t.Run("keys", c.compareWrittenKeys)
 			for i, r := range coreRequests() {
 				t.Run(r.String(), func(t *testing.T) {
 					t.Parallel()
