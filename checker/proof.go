@@ -17,11 +17,13 @@ type Proof struct {
 	Model string
 
 	// Asked is "any" or a number, if the proof follows a check with the Default number of clients.
-	// Liveness and deadlocks are then decided for that number, and the result's counts are those of
-	// an exact search. Views counts the states of the proof, if one succeeded.
+	// The result's counts are then those of an exact search. Views counts the states of the proof,
+	// if one succeeded.
 	Asked   string `json:",omitempty"`
 	Default int    `json:",omitempty"`
 	Views   int64  `json:",omitempty"`
+	// LivenessClients is, if Asked is set, the most clients with which liveness and deadlocks were decided.
+	LivenessClients int `json:",omitempty"`
 }
 
 // AwaitsProof reports whether some property is [PropertyResult.Unproved].

@@ -212,6 +212,7 @@ var Settings = []*Setting{
 	{Scope: Result, field: func(r *Request) any { return &r.HarmStates }},
 	{Scope: Result, field: func(r *Request) any { return &r.InTable }},
 	{Scope: Result, field: func(r *Request) any { return &r.TableStates }},
+	{Scope: Result, field: func(r *Request) any { return &r.GatesLiveness }},
 	{Scope: Result, field: func(r *Request) any { return &r.MustHold }},
 	{Scope: Resources, field: func(r *Request) any { return &r.ShortAdvice }},
 	{Scope: Resources, field: func(r *Request) any { return &r.InMemory }},

@@ -48,6 +48,13 @@ func (t *Target) NeedsProof(flag, value string) bool {
 	return err == nil && most > 0 && asked > most
 }
 
+// AsksForProof reports whether a request has a number of clients for which [Target.NeedsProof].
+func (t *Target) AsksForProof(req *Request) bool {
+	lifted := *req
+	t.liftClients(&lifted)
+	return lifted.AnyClients != ""
+}
+
 // CheckParam is [murphi.CheckParam], but its problem with a number of clients also names "any".
 func (t *Target) CheckParam(flag, value string) (problem, hint string) {
 	problem, hint = murphi.CheckParam(t.Peek(), flag, value)

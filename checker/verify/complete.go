@@ -148,9 +148,10 @@ func (p *Plan) addTimedAdvice(ctx context.Context, small subject.Check, r *repor
 	return planOf(small).addTimedResult(ctx, r, Details{Repairs: true, Brief: true})
 }
 
-// addExtraClient warns of a harm that one more client causes in a SAFE check.
+// addExtraClient warns of a harm that one more client causes in a SAFE check. If the request includes
+// that client, such a harm is the verdict instead.
 func addExtraClient(ctx context.Context, check subject.Check, r *report.Report) (err error) {
-	if r.Result.Verdict != checker.Safe || r.Exposure == nil {
+	if r.Result.Verdict != checker.Safe || r.Exposure == nil || answersAnyClients(r.Result) {
 		return nil
 	}
 	r.Exposure.ExtraClient, err = exposure.WithExtraClient(ctx, check)

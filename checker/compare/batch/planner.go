@@ -129,6 +129,9 @@ func (b *Batch) plan(j *job) (*verify.Plan, error) {
 		}
 		req = *j.resolved
 	}
+	if b.opt.Baseline && t.AsksForProof(&req) { // a baseline stores each property that holds
+		req.GatesLiveness = true
+	}
 	return b.planner.Plan(t, req)
 }
 

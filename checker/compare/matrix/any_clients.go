@@ -30,6 +30,7 @@ func (t *Table) needsProof(s setting) bool {
 func (t *Table) applyAnyClients(s setting) error {
 	t.req.InTable = true
 	t.req.TableStates = t.req.MaxStates
+	t.req.GatesLiveness = t.req.Baseline || t.req.Expect != "" && t.req.Expect != report.NoDataLoss
 	return t.apply(s, func(c *column) error {
 		if c.NeedsProof(s.flag, s.value) {
 			c.params[s.flag] = s.value
@@ -80,8 +81,6 @@ func (t *Table) markInapplicable(r *row) {
 // noteProofs says what the table's proofs leave out or rest on.
 func (t *Table) noteProofs() {
 	var proved, restated []string
-	checksLiveness := false
-	isLiveness := func(p checker.PropertyResult) bool { return p.Kind == property.Liveness }
 	for _, r := range t.rows {
 		t.noteFurtherClients(r)
 		for _, c := range r.cells {
@@ -89,7 +88,6 @@ func (t *Table) noteProofs() {
 				continue
 			}
 			proved = append(proved, r.Name())
-			checksLiveness = checksLiveness || slices.ContainsFunc(c.result.Report.Result.Properties, isLiveness)
 			if c.proof().Model != "" {
 				restated = append(restated, r.Name())
 			}
@@ -104,13 +102,48 @@ func (t *Table) noteProofs() {
 	if slices.ContainsFunc(t.rows, func(r *row) bool { return slices.ContainsFunc(r.cells, isSearched) }) {
 		note = strings.Join(slices.Compact(proved), ", ") + ": " + note
 	}
-	if checksLiveness {
-		note += ", but whether a lock can get stuck was checked only with its default number"
-	}
-	t.Notes = append(t.Notes, note+".")
+	t.Notes = append(t.Notes, note+t.livenessSizes()+".")
 	if restated != nil {
 		t.Notes = append(t.Notes, "The proofs for "+phrase.And(slices.Compact(restated))+" rest on a restated model, which is tested, not proved.")
 	}
+}
+
+// livenessSizes continues the note on proofs with the numbers of clients for which the SAFE cells cannot get stuck.
+func (t *Table) livenessSizes() string {
+	const usual = 3
+	isLiveness := func(p checker.PropertyResult) bool { return p.Kind == property.Liveness || p.Kind == property.Deadlock }
+	cellsBySize := map[int][]string{}
+	for _, r := range t.rows {
+		faults := map[int][]string{} // by number of clients
+		for _, c := range r.cells {
+			if c.Verdict == words.Safe && c.proof().Views > 0 && slices.ContainsFunc(c.result.Report.Result.Properties, isLiveness) {
+				size := min(c.proof().LivenessClients, usual)
+				faults[size] = append(faults[size], c.Faults)
+			}
+		}
+		for size, kinds := range faults {
+			cellsBySize[size] = append(cellsBySize[size], r.Name()+" under --faults "+phrase.Or(kinds))
+		}
+	}
+
+	var clauses []string
+	for _, size := range slices.Backward(slices.Sorted(maps.Keys(cellsBySize))) {
+		clause := fmt.Sprintf("with %d clients", size)
+		switch size {
+		case 0:
+			clause = "with the model's own clients"
+		case 1:
+			clause = "with 1 client"
+		}
+		if size < usual {
+			clause += " for " + strings.Join(cellsBySize[size], "; ")
+		}
+		clauses = append(clauses, clause)
+	}
+	if clauses == nil {
+		return ""
+	}
+	return ", but whether a lock can get stuck was checked only " + strings.Join(clauses, ", and ")
 }
 
 // noteFurtherClients names the cells of a row whose violation takes more clients than the default.

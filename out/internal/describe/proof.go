@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 
 	"lockcheck/checker"
@@ -60,10 +61,11 @@ func onlyWith(res *checker.Result, q checker.PropertyResult) string {
 	if !followsCheck(res) || !isLiveness || q.Decision != checker.Holds {
 		return ""
 	}
-	if res.Proof.Default == 0 {
+	clients := cmp.Or(res.Proof.LivenessClients, res.Proof.Default)
+	if clients == 0 {
 		return "with the model's own clients"
 	}
-	return "with " + prose.Plural(res.Proof.Default, "client")
+	return "with " + prose.Plural(clients, "client")
 }
 
 // LivenessSize says, as a clause, what a proof leaves to the check before it, or returns "".
@@ -74,6 +76,15 @@ func LivenessSize(res *checker.Result) string {
 		}
 	}
 	return ""
+}
+
+// ProofScope says what the SAFE of a request for any number of clients leaves unproved, or returns "".
+func ProofScope(r *report.Report) string {
+	size := LivenessSize(r.Result)
+	if r.Result.Verdict != checker.Safe || size == "" {
+		return ""
+	}
+	return "Safety is proved; " + size + "."
 }
 
 // refutation says how many clients the counterexample to a proof has.

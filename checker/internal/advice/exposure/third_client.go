@@ -96,7 +96,7 @@ func (s *lossSearch) suspicion(ctx context.Context, three subject.Change) (fault
 	two.Params = nil
 	loses := func(change subject.Change, faults []murphi.FaultBudget) bool {
 		change.Faults = listed(faults)
-		loss, _ := s.run(ctx, change, extraClientStates)
+		loss, _ := s.run(ctx, change, ExtraClientStates)
 		return loss != nil
 	}
 

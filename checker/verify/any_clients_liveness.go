@@ -1,0 +1,148 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/exposure"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/report"
+)
+
+// No proof covers liveness or a deadlock. This file decides those by exact searches, so that a request
+// for more clients never passes where --clients 3 fails.
+
+// livenessClients is the largest size that must be searched. It has a holder and two waiters.
+const livenessClients = 3
+
+// isLiveness reports whether a property is about getting stuck.
+func isLiveness(q checker.PropertyResult) bool {
+	return q.Kind == property.Liveness || q.Kind == property.Deadlock
+}
+
+// unrefutedLiveness returns the properties about getting stuck that hold with the default number of clients.
+func (g *generalization) unrefutedLiveness() (names []string) {
+	for _, q := range g.Own.Properties {
+		if isLiveness(q) && q.Decision == checker.Holds {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
+// confirmLiveness searches other numbers of clients, if a SAFE or a gate would rely on liveness.
+func (g *generalization) confirmLiveness(ctx context.Context) error {
+	goals := g.unrefutedLiveness()
+	if goals == nil || g.plan.clients() == 0 {
+		return nil
+	}
+	if g.known().Result.Verdict == checker.Safe {
+		return g.confirmSafeLiveness(ctx)
+	}
+
+	isExpected := slices.ContainsFunc(goals, func(name string) bool { return slices.Contains(g.MustHold, name) })
+	switch {
+	case g.known().Result.Verdict != checker.Unsafe:
+	case isExpected || g.settings.GatesLiveness && !g.settings.Quick:
+		s := g.settings
+		s.Quick, s.Selected, s.Headline = false, false, false // it must get past the known violation
+		return g.searchLiveness(ctx, s, report.Required)
+	case g.settings.GatesLiveness: // a baseline that stores these properties asks again, without Quick
+		g.doubtLiveness(&checker.Limit{Kind: checker.LimitBudget, Depth: -1})
+	}
+	return nil
+}
+
+// confirmSafeLiveness is [generalization.confirmLiveness] for a result that would otherwise be SAFE.
+func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
+	s, need := g.settings, report.Required
+	isUngatedCell := s.InTable && !s.GatesLiveness
+	if isUngatedCell && g.givenStates() == 0 {
+		s.MaxStates = searchBudget.cell
+		need = report.BestEffort
+	}
+	if err := g.searchLiveness(ctx, s, need); err != nil {
+		return err
+	}
+
+	// An exact check warns of what one more client does. Here that client is part of the request.
+	extra := g.plan.clients() + 1
+	isUntried := extra > livenessClients && extra <= mostClients(&g.plan.Request)
+	if !isUntried || g.known().Result.Verdict != checker.Safe {
+		return nil
+	}
+	s.MaxStates = exposure.ExtraClientStates
+	return g.searchLivenessWith(ctx, extra, s, report.BestEffort)
+}
+
+// searchLiveness searches two and three clients, until one of those gets stuck or is undecided.
+func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, need report.Need) error {
+	for n := 2; n <= min(livenessClients, mostClients(&g.plan.Request)); n++ {
+		if n == g.plan.clients() || g.unrefutedLiveness() == nil {
+			continue
+		}
+		if err := g.searchLivenessWith(ctx, n, s, need); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// searchLivenessWith decides with n clients whether the lock can get stuck. Unless the search is
+// required, it may give up at its limit on states.
+func (g *generalization) searchLivenessWith(ctx context.Context, n int, s searchSettings, need report.Need) (err error) {
+	goals := g.unrefutedLiveness()
+	decides := func(res *checker.Result) bool {
+		isUndecided := func(name string) bool { return probe.Of(g.plan.Model, res).Decision(name) == checker.Undecided }
+		return res != nil && !slices.ContainsFunc(goals, isUndecided)
+	}
+
+	res := g.exact[n]
+	if !decides(res) {
+		if res, err = g.search(ctx, n, s); res == nil {
+			return err
+		}
+		g.addSearch(res, n)
+	}
+
+	found := probe.Of(g.plan.Model, res)
+	switch {
+	case slices.ContainsFunc(goals, found.Violates):
+		g.showStuck(res, n)
+	case decides(res):
+		g.proof.LivenessClients = max(g.proof.LivenessClients, n)
+	case need == report.BestEffort && tooLarge(res):
+	default:
+		g.doubtLiveness(cmp.Or(res.Limit, report.Undecided("the search with more clients did not finish")))
+	}
+	return nil
+}
+
+// showStuck makes a result in which n clients get stuck part of the answer, even beside a more severe
+// violation with the default number. All traces of a result have one size, so it must show that one too.
+func (g *generalization) showStuck(res *checker.Result, n int) {
+	found := probe.Of(g.plan.Model, res)
+	own := probe.Of(g.plan.Model, g.Own).Violated()
+	isMissing := func(name string) bool { return !found.Violates(name) }
+	switch {
+	case len(own) == 0: // addSearch has recorded it
+	case slices.ContainsFunc(own, isMissing):
+		g.doubtLiveness(report.Undecided("it can get stuck with more clients"))
+	default:
+		g.Own = awaitingProof(res)
+		g.sizes[g.Own] = n
+	}
+}
+
+// doubtLiveness makes the properties about getting stuck undecided, because of a limit.
+func (g *generalization) doubtLiveness(limit *checker.Limit) {
+	for i, q := range g.Own.Properties {
+		if isLiveness(q) && q.Decision == checker.Holds {
+			g.Own.Properties[i].Decision = checker.Undecided
+		}
+	}
+	g.unconfirmed = limit
+}
