@@ -236,7 +236,9 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 			params[duration.Flag] = duration.Text
 		}
 	}
-	return r.withSettings(settings, params).subject(), err
+	changed := r.withSettings(settings, params)
+	changed.label = cmp.Or(changed.label, "other durations") // or its progress would pass for that of the verdict
+	return changed.subject(), err
 }
 
 // Search decides the properties for an analysis. Unless that needs traces of the plan's own

@@ -162,8 +162,8 @@ func (s *toleranceSurvey) addClockJumpLimits() error {
 	}
 
 	isJump := func(other string) bool { return other == kind }
-	for _, role := range []string{"max-jump", "max-skew"} {
-		d, ok := o.Duration(role)
+	for _, flag := range subject.SizeFlags(o.Model, kind) {
+		d, ok := o.DurationOf(flag)
 		if !ok || !relevance.Uses(o.Config, d.Flag) {
 			continue
 		}
