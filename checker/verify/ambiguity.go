@@ -3,6 +3,8 @@ package verify
 import (
 	"fmt"
 	"math/big"
+	"regexp"
+	"strings"
 	"time"
 
 	"lockcheck/checker/internal/advice/caveat"
@@ -13,6 +15,32 @@ import (
 // ImpliedFeatures returns the parameters that the request's settings have turned on, as --renew does
 // --renewal. The lock that is checked then differs from the one that its name stands for.
 func (p *Plan) ImpliedFeatures() []report.ChangedSetting { return p.features }
+
+// Ambiguity says what the flags mean that the user may have misread, or returns "". timeout is as for
+// [Plan.TimeoutWarning].
+func (p *Plan) Ambiguity(timeout time.Duration) string {
+	return strings.TrimSpace(p.TimeoutWarning(timeout) + " " + p.renewalWarning())
+}
+
+// renewalWarning names the product's option for a lease that is not renewed, if the request sets the
+// lease by the model's own flag, which keeps the renewal. Otherwise it returns "".
+func (p *Plan) renewalWarning() string {
+	config := p.config()
+	usesProductsNames := len(p.Request.Origins) > 0
+	if usesProductsNames || config.Given("renewal") || config.Given("renew") {
+		return ""
+	}
+	for _, option := range p.Target.entry().Options() {
+		if option.Sets["renewal"] == "off" && config.Given(option.Flag) {
+			flag := strings.ToLower(wordStart.ReplaceAllString(option.Name, "-$0"))
+			return fmt.Sprintf("The lock renews its --%s. If you pass a %s, give --%s.", option.Flag, option.Name, flag)
+		}
+	}
+	return ""
+}
+
+// wordStart matches the first letter of each further word of a name in camel case.
+var wordStart = regexp.MustCompile(`\B[A-Z]`)
 
 // TimeoutWarning says what a --timeout means if the user may have meant the lease, because the product
 // has that name for it and the request sets none. Otherwise it returns "".

@@ -31,6 +31,24 @@ type BrokenTokensError struct{ Err error }
 func (e *BrokenTokensError) Error() string { return e.Err.Error() }
 func (e *BrokenTokensError) Unwrap() error { return e.Err }
 
+// An unfinishedError is a [*BrokenTokensError] whose search with plain tokens has ended at a limit.
+type unfinishedError struct {
+	error
+	limit *checker.Limit
+}
+
+func (e *unfinishedError) Error() string { return e.error.Error() + "; " + UnfinishedSearch(e) }
+func (e *unfinishedError) Unwrap() error { return e.error }
+
+// UnfinishedSearch names the limit because of which a [*BrokenTokensError] has no counterexample, or returns "".
+func UnfinishedSearch(err error) string {
+	unfinished, ok := errors.AsType[*unfinishedError](err)
+	if !ok {
+		return ""
+	}
+	return "the search for a counterexample ended early: " + report.LimitText(unfinished.limit)
+}
+
 // AllowBrokenTokens makes [Target.Plan] accept a model whose only errors are in the use of ordinal types.
 // Such a plan is only for [Plan.Check], which returns a counterexample or a [*BrokenTokensError].
 func (t *Target) AllowBrokenTokens() { t.allowsBrokenTokens.Store(true) }
@@ -158,7 +176,7 @@ func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Resu
 		}
 	}
 	if !violated {
-		return nil, &BrokenTokensError{p.Target.tokenError}
+		return nil, p.brokenTokens(res.Limit)
 	}
 	res.PlainTypes = p.Target.plainTypes
 	res.PlainCause = p.Target.tokenPlace
@@ -166,6 +184,15 @@ func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Resu
 		res.Limit = &checker.Limit{Kind: checker.LimitTokens, Value: strings.Join(res.PlainTypes, ", "), Depth: -1}
 	}
 	return res, nil
+}
+
+// brokenTokens returns the error of a search with plain tokens that has found nothing. limit may be nil.
+func (p *Plan) brokenTokens(limit *checker.Limit) error {
+	err := &BrokenTokensError{p.Target.tokenError}
+	if limit == nil || limit.Kind == checker.LimitBudget { // that follows a violation which does not count
+		return err
+	}
+	return &unfinishedError{err, limit}
 }
 
 // Trusts reports whether the outcome of a run, a violation or nil, is also that of the user's model. With

@@ -287,7 +287,7 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 		}
 	}
 	r.AddsFeatures = p.ImpliedFeatures()
-	r.Ambiguity = p.TimeoutWarning(t.req.ReadTimeout)
+	r.Ambiguity = p.Ambiguity(t.req.ReadTimeout)
 	r.describeJob(p)
 	return t.gaps(target, p), nil
 }

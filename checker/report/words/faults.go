@@ -166,6 +166,15 @@ func FaultOf(backend, kind string) Fault {
 // Hint returns a clause that leads from a user's word, such as "Sentinel" or "redis-failover",
 // to the flag for that fault. It returns "" if the word means none.
 func Hint(word string) string {
+	fault, found := FaultMeant(word)
+	if !found {
+		return ""
+	}
+	return "for " + fault.Name + " (" + fault.What + "), use --faults " + fault.Kind
+}
+
+// FaultMeant returns the standard fault that a word, or a part of it, is a name for.
+func FaultMeant(word string) (Fault, bool) {
 	isSeparator := func(r rune) bool { return r == ' ' || r == '-' || r == '_' }
 	parts := strings.FieldsFunc(strings.ToLower(word), isSeparator)
 	whole := strings.Join(parts, "-")
@@ -174,9 +183,9 @@ func Hint(word string) string {
 		for _, fault := range Faults("") {
 			namesKind := term == fault.Kind || term == fault.Kind+"s"
 			if namesKind || slices.Contains(fault.Keywords, term) {
-				return "for " + fault.Name + " (" + fault.What + "), use --faults " + fault.Kind
+				return fault, true
 			}
 		}
 	}
-	return ""
+	return Fault{}, false
 }

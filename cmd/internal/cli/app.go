@@ -59,6 +59,7 @@ type Env struct {
 // app is one run of the program.
 type app struct {
 	env  Env
+	args []string
 	exit Exit // of a command that did its work
 
 	// The outcome of the last call of resolve.
@@ -86,7 +87,7 @@ func Main(args []string, env Env) Exit {
 	if env.Now == nil {
 		env.Now = time.Now
 	}
-	a := &app{env: env, progress: newProgress(guardWorkflowCommands(env).Err, env.ErrTerminal, env.Now)}
+	a := &app{env: env, args: args, progress: newProgress(guardWorkflowCommands(env).Err, env.ErrTerminal, env.Now)}
 	a.env.Out = erasingWriter{&quietPipe{w: env.Out}, a.progress}
 	a.env.Err = erasingWriter{env.Err, a.progress}
 	a.env = guardWorkflowCommands(a.env) // outermost, because annotate unwraps it
@@ -153,6 +154,9 @@ func (a *app) complain(err error) {
 	var model *verify.ModelError
 	if errors.As(err, &model) {
 		_ = model.Render(a.env.Err)
+		if unfinished := verify.UnfinishedSearch(err); unfinished != "" {
+			a.message(unfinished)
+		}
 		return
 	}
 	a.message(err.Error())
@@ -210,6 +214,7 @@ func (a *app) root() *cobra.Command {
 		},
 	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, args []string) error {
+		a.warnOfMisreadFlags(cmd, args)
 		return cmp.Or(a.readConfigFiles(cmd, args), a.implyJSON(cmd), formatByExtension(cmd))
 	}
 	root.Flags().BoolVar(&version, "version", false, "print the version")

@@ -19,25 +19,33 @@ rule "Flood" --! fault flood
   x ==> x := false end;`)
 
 	for command, want := range map[string]string{
-		"check redis --job 2m":           "did you mean --job-time?",
-		"check redsync --renew":          "did you mean --extend?",
-		"check redis --extend":           "did you mean --renewal or --renew?",
-		"check redis --fenced":           "did you mean --fencing?", // not --reads fenced, which alone fences nothing
-		"check redis --cas":              "did you mean --guard compare-version?",
-		"check redis --compare-and-swap": "did you mean --guard compare-version?",
-		"check redis --swap":             "use --faults pause",
-		"graph redis --rmw":              "did you mean --workload rmw?",
-		"compare redis etcd --cas":       "did you mean --guard compare-version?",
-		"compare redis etcd --job 2m":    "did you mean --job-time?", // not --jobs
-		"check redis --checkpoint":       "related flags: --run-dir",
-		"code redis --lang python":       "did you mean --language?",
-		"check redis --failovr":          "use --faults failover",
-		"check redis --jump 5s":          "use --faults clock-jump", // --max-jump injects none
-		"check redis --late":             "use --faults delay",
-		"check redis --paus 5s":          "did you mean --pause?",
-		"check OWN --flood":              "use --faults flood",
-		"check OWN --lazy":               "did you mean --cleanup lazy?",
-		"check OWN --janitor":            "related flags: --cleanup",
+		"check redis --job 2m":            "did you mean --job-time?",
+		"check redsync --renew":           "did you mean --extend?",
+		"check redis --extend":            "did you mean --renewal or --renew?",
+		"check redis --fenced":            "did you mean --fencing?", // not --reads fenced, which alone fences nothing
+		"check redis --cas":               "did you mean --guard compare-version?",
+		"check redis --compare-and-swap":  "did you mean --guard compare-version?",
+		"check redis --swap":              "use --faults pause",
+		"graph redis --rmw":               "did you mean --workload rmw?",
+		"compare redis etcd --cas":        "did you mean --guard compare-version?",
+		"compare redis etcd --job 2m":     "did you mean --job-time?", // not --jobs
+		"check redis --checkpoint":        "related flags: --run-dir",
+		"code redis --lang python":        "did you mean --language?",
+		"check redis --failovr":           "use --faults failover",
+		"check redis --jump 5s":           "did you mean --clock-jump 5s?", // --max-jump injects none
+		"check redlock --ntp-step 1s":     "did you mean --clock-jump 1s?",
+		"check redlock --clock-skew=1s":   "did you mean --clock-jump 1s?",
+		"check redlock --ntp":             "use --faults clock-jump",
+		"check redis --gc 40s":            "did you mean --pause 40s?",
+		"check ttl-fencing --processes 3": "did you mean --clients?",
+		"check redlock --instances 3":     "did you mean --nodes?",
+		"compare ttl --markdown":          "did you mean --format md?",
+		"diff ttl ttl-fencing":            `did you mean "compare"?`,
+		"check redis --late":              "use --faults delay",
+		"check redis --paus 5s":           "did you mean --pause?",
+		"check OWN --flood":               "use --faults flood",
+		"check OWN --lazy":                "did you mean --cleanup lazy?",
+		"check OWN --janitor":             "related flags: --cleanup",
 
 		// The name fixes the guard, the model has none, or too many descriptions have the word.
 		"check ttl-fencing --cas": "--help`",

@@ -115,7 +115,7 @@ func unknownCommand(root *cobra.Command, args []string) error {
 
 var commandSynonyms = map[string]string{
 	"render": "graph", "draw": "graph", "dot": "graph", "plot": "graph",
-	"verify": "check", "run": "check", "table": "compare", "matrix": "compare", "search": "list",
+	"verify": "check", "run": "check", "table": "compare", "matrix": "compare", "diff": "compare", "search": "list",
 }
 
 // exitHelp returns the template for the exit statuses below each help text.

@@ -169,5 +169,8 @@ func (a *app) specError(p *verify.Plan, err error) error {
 	if remedy := report.ModelRemedy(spec); remedy != "" {
 		what += "\n" + remedy
 	}
+	if unfinished := verify.UnfinishedSearch(err); unfinished != "" {
+		what += "\n" + unfinished
+	}
 	return fmt.Errorf("%s\nthis is an error in the model, so its properties are undecided", what)
 }

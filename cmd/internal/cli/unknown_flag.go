@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -53,7 +55,7 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 	// injects no failover, so its SAFE would seem to answer a question that it does not.
 	faults := a.faultKinds(cmd)
 	if kind := faultNamed(name, faults); kind != "" {
-		return faultHint(kind)
+		return cmp.Or(a.sizedFaultHint(cmd, name, kind), faultHint(kind))
 	}
 
 	if flag := flagWithValue(cmd, name); flag != "" {
@@ -94,7 +96,8 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		}
 	}
 	if hint := listing.FaultHint(name); hint != "" && faults != nil && !isTypo(name, flags) {
-		return hint
+		fault, _ := words.FaultMeant(name)
+		return cmp.Or(a.sizedFaultHint(cmd, name, fault.Kind), hint)
 	}
 
 	settable := a.settableFlags(cmd)
@@ -179,6 +182,26 @@ func faultHint(kind string) string {
 		return words.Hint(kind)
 	}
 	return "for that fault, use --faults " + kind
+}
+
+// sizedFaultHint suggests a flag such as --clock-jump, if an unknown flag for that kind of fault has a
+// duration, which --faults would drop. Otherwise it returns "".
+func (a *app) sizedFaultHint(cmd *cobra.Command, name, kind string) string {
+	if flag := cmd.Flag(kind); flag == nil || flag.Annotations[paramOf] != nil {
+		return ""
+	}
+	for i, arg := range a.args {
+		size, attached := strings.CutPrefix(arg, "--"+name+"=")
+		if arg == "--"+name && i+1 < len(a.args) {
+			size = a.args[i+1]
+		} else if !attached {
+			continue
+		}
+		if _, err := time.ParseDuration(size); err == nil {
+			return didYouMean("--" + kind + " " + size)
+		}
+	}
+	return ""
 }
 
 // flagWithValue returns the flag that a value was most likely meant for, or "".

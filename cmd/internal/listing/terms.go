@@ -16,6 +16,9 @@ var equivalentTerms = [][]string{
 	{"rmw", "read-modify-write", "debit"},
 	{"compare-version", "cas", "compare-and-set", "compare-and-swap", "version-check", "optimistic-locking", "etag"},
 	{"renewal", "renew", "extend", "refresh"},
+	{"clients", "processes", "contenders"},
+	{"nodes", "instances", "masters"},
+	{"md", "markdown"},
 }
 
 // equivalents returns a query, followed by the other terms for the same thing.

@@ -1,0 +1,55 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/spf13/cobra"
+)
+
+// warnOfMisreadFlags says what a valid flag does, if the user probably meant another one. It writes only
+// to standard error, because the result must not depend on the workers or on the name of a file.
+func (a *app) warnOfMisreadFlags(cmd *cobra.Command, args []string) {
+	if ownFlag(cmd, "quiet") == "true" {
+		return
+	}
+	for _, warning := range []string{workersWarning(cmd, args), outputWarning(cmd)} {
+		if warning != "" {
+			a.warn(warning)
+		}
+	}
+}
+
+// ownFlag returns the value that the user gave for a flag of lockcheck, or "". A model's parameter does not count.
+func ownFlag(cmd *cobra.Command, name string) string {
+	flag := cmd.Flag(name)
+	if flag == nil || !flag.Changed || flag.Annotations[paramOf] != nil {
+		return ""
+	}
+	return flag.Value.String()
+}
+
+// workersWarning is for a user whose own workers compete for the lock. Two clients are checked anyway.
+func workersWarning(cmd *cobra.Command, args []string) string {
+	const usualClients = 2
+	workers, _ := strconv.Atoi(ownFlag(cmd, "workers"))
+	clients := cmd.Flag("clients") // a table has the flag only if it is given
+	lacksClients := cmd.Name() == "compare" && !slices.ContainsFunc(args, isSuite)
+	if clients != nil {
+		lacksClients = !clients.Changed && !clients.Hidden
+	}
+	if workers <= usualClients || !lacksClients {
+		return ""
+	}
+	return fmt.Sprintf("--workers %d sets the threads of the search; for the number that compete for the lock, give --clients", workers)
+}
+
+// outputWarning is for a user who takes -o for the format, as in kubectl.
+func outputWarning(cmd *cobra.Command) string {
+	name, format := ownFlag(cmd, "output"), cmd.Flag("format")
+	if format == nil || format.Changed || !slices.Contains(format.Annotations[listedValues], name) {
+		return ""
+	}
+	return fmt.Sprintf("-o %s names a file, not a format; for that format, give --format %[1]s", name)
+}
