@@ -1,0 +1,31 @@
+package availability
+
+import (
+	"testing"
+	"time"
+
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+func configOf(t *testing.T, name string) *subject.Config {
+	t.Helper()
+	entry, _ := specs.Find(name)
+	model, _ := murphi.Load(specs.Files(), entry.Spec)
+	settings, diags := murphi.Configure(model, murphi.Config{Params: subject.Merged(entry.Params, entry.Durations), Bounded: true})
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	return &subject.Config{Name: name, Entry: entry, Library: true, Model: model, Settings: settings}
+}
+
+func TestUnknownTakeoverMeetsNoRequirement(t *testing.T) {
+	p, err := TakeoverOf(configOf(t, "postgres"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if met, err := p.meets(5 * time.Hour); met || err == nil {
+		t.Errorf("got %t, %v", met, err)
+	}
+}
