@@ -23,7 +23,7 @@ func TestTextFoldsWhatCanBeSpared(t *testing.T) {
 	r := unsafe()
 	r.Violation().Trace.Idle = []int{2, 5, 6, 7, 9, 10}
 	var b bytes.Buffer
-	if err := Text(&b, r, TextOptions{}); err != nil {
+	if err := Text(&b, r, TextOptions{Lanes: true}); err != nil {
 		t.Fatal(err)
 	}
 	text := b.String()

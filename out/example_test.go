@@ -58,15 +58,18 @@ func Example() {
 	// UNSAFE  one-holder is violated
 	// held[c1] & held[c2] -> c1 = c2 is false: held[c1] = true, held[c2] = true
 	//
+	//   1. Acquire(c1): held[c1] = true
+	//   2. Acquire(c2): held[c2] = true [VIOLATION]
+	//
+	// Details ------------------------------------------------------------------------
+	// lock.m
+	// one-holder is violated after 2 steps, without any fault.
+	//
 	//   0  start: start state 1
 	//   1  Acquire(c: c1)
 	//        held[c1]: false -> true
 	//   2  Acquire(c: c2)   <-- VIOLATION
 	//        held[c2]: false -> true
-	//
-	// Details ------------------------------------------------------------------------
-	// lock.m
-	// one-holder is violated after 2 steps, without any fault.
 	//
 	// Why false:    held[c1] & held[c2] -> c1 = c2 is false: held[c1] = true, held[c2]
 	//               = true

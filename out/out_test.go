@@ -257,9 +257,9 @@ func TestText(t *testing.T) {
 		r    *Report
 		opt  TextOptions
 	}{
-		{"unsafe.txt", unsafe(), TextOptions{}},
+		{"unsafe.txt", unsafe(), TextOptions{Lanes: true}},
 		{"unsafe-full.txt", unsafe(), TextOptions{Full: true, Stats: true}},
-		{"unsafe-colour.txt", unsafe(), TextOptions{Colour: true}},
+		{"unsafe-colour.txt", unsafe(), TextOptions{Colour: true, Lanes: true}},
 		{"safe.txt", safe(), TextOptions{}},
 		{"incomplete.txt", incomplete(), TextOptions{}},
 		{"plain.txt", plainModel(), TextOptions{}},

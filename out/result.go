@@ -14,7 +14,7 @@ import (
 )
 
 // TextOptions control the text format: Colour; Full, to list every step with all
-// its changes; Stats, to count each rule; and Brief, to fit 80 x 24.
+// its changes; Stats, to count each rule; Lanes, to draw the run; and Brief, to fit 80 x 24.
 type TextOptions = term.TextOptions
 
 // Text writes a result for a terminal, 80 columns wide.
@@ -22,7 +22,7 @@ func Text(w io.Writer, r *report.Report, opt TextOptions) error { return text.Re
 
 // TextVerdict writes the first part of [Text]: the verdict and the trace. It can
 // run before the repairs and the margin are computed. With the option AdviceFirst, it leaves
-// a long trace to [TextDetails], which gives the order of [Text].
+// the trace to [TextDetails], so that the first lines can name a second finding, as in [Text].
 func TextVerdict(w io.Writer, r *report.Report, opt TextOptions) error {
 	return text.Verdict(w, r, opt)
 }

@@ -82,7 +82,7 @@ func TestLongNamesStayInTheirLanes(t *testing.T) {
 	}
 	checkSVG(t, render(t, "svg", r, TextOptions{}))
 	var text strings.Builder
-	if err := Text(&text, r, TextOptions{}); err != nil {
+	if err := Text(&text, r, TextOptions{Lanes: true}); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(text.String(), ".. ") {

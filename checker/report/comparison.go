@@ -47,6 +47,8 @@ type Compared struct {
 	// AddsFeatures and Ambiguity are as in [MatrixRow].
 	AddsFeatures []ChangedSetting
 	Ambiguity    string
+	// BrokenTokens says that the check has no report only because the model's token does not always rise.
+	BrokenTokens bool
 
 	// Cell is the check's place in a table. It is zero for a check of a suite.
 	Cell CellID

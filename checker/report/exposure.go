@@ -70,6 +70,19 @@ func (e *Exposure) Best() *Fix {
 	return e.Fix
 }
 
+// UndecidedFaults returns the faults whose effect a longer search could decide: on the lock with its fix
+// if ofFix is set, or else on the lock as it is.
+func (e *Exposure) UndecidedFaults(ofFix bool) []FaultEffect {
+	if !ofFix {
+		return WithOutcome(e.Faults, NotDecided)
+	}
+	if e.Fix == nil {
+		return nil
+	}
+	cannotJudge := func(f FaultEffect) bool { return slices.Contains(e.Fix.NotFor, f.Kind) }
+	return slices.DeleteFunc(WithOutcome(e.Fix.Faults, NotDecided), cannotJudge)
+}
+
 // A SufficientFault is the shortest single pause or delay that causes the violation of an untimed check,
 // if the check's durations apply and nothing else fails.
 type SufficientFault struct {
@@ -150,6 +163,8 @@ type Fix struct {
 	// Leaves is a property that the check still violates with the repair, or empty. Command then
 	// selects the property that the repair restores.
 	Leaves string
+	// RestUndecided says that Command selects that property because the check of all did not finish.
+	RestUndecided bool
 	// Introduces lists the faults that do a harm only with the repair, the likeliest first.
 	Introduces []FaultEffect
 	// NeedsFault says that the repair only stops the violation that happens without any fault.

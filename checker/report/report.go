@@ -92,6 +92,16 @@ type Report struct {
 	// FaultlessUndecided says that the search of a Go model without its faults ended early, so the
 	// violation that is shown may need none.
 	FaultlessUndecided bool
+	// NeededFaults are kinds of fault in the counterexample that together violate its property, while
+	// no fewer do. It is nil unless searches have shown that.
+	NeededFaults []string
+	// FewerFaults is the violation under NeededFaults, if the counterexample has further kinds.
+	FewerFaults Claim
+	// FurtherFlaws are the [Report.Flaws] that the counterexample would hide.
+	FurtherFlaws []Flaw
+	// ExplainCommand and ThresholdCommand are the arguments with which those commands take up advice
+	// that is undecided. They are empty if there is no advice.
+	ExplainCommand, ThresholdCommand string
 	// Exposure says what other faults would do, and what a repair leaves. It may be nil.
 	Exposure *Exposure
 	// Renewal is the lease of a check that uses durations, or nil.

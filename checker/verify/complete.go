@@ -62,13 +62,13 @@ func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error 
 	return cmp.Or(branchesErr, err)
 }
 
-// AddCause sets r.Faultless if the lock is broken even without a fault. [Plan.Complete] does so too,
-// but text needs it for the verdict, which it prints before any advice.
+// AddCause sets r.NeededFaults, and r.Faultless if the lock is broken even without a fault.
+// [Plan.Complete] does so too, so this is for a caller that shows the cause without the advice.
 func (p *Plan) AddCause(ctx context.Context, r *report.Report) error {
 	if p.hasModelOf(r) {
 		p = p.searcher(r.Result)
 	}
-	return p.extend(ctx, r, addFaultless)
+	return p.extend(ctx, r, addCause)
 }
 
 // addAdvice spends one budget on the fix, the warnings, the limits, one more client and the list of
@@ -78,7 +78,7 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 	if r.Result.Verdict == checker.Incomplete {
 		return nil
 	}
-	if err := addFaultless(ctx, check, r); err != nil {
+	if err := addCause(ctx, check, r); err != nil {
 		return err
 	}
 
@@ -88,6 +88,10 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 		return err
 	}
 	p.dropRepeatedRemark(r)
+	if err := p.addSecondFlaw(ctx, planOf(small), repairs, r); err != nil {
+		return err
+	}
+	p.addFollowUps(r)
 	if d.FixBesideSafe && repairs == nil && r.Exposure != nil {
 		// It has a budget of its own, so that the other advice is the same in every format.
 		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {

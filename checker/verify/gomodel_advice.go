@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -32,9 +34,56 @@ func (c goCheck) addAdvice(ctx context.Context, sys *gosystem.System, r *report.
 		}
 		return c.addCrossResource(ctx, r)
 	case r.Violation() != nil:
-		return c.addFaultless(ctx, r)
+		err := cmp.Or(c.addFaultless(ctx, r), c.addNeededFaults(ctx, r))
+		addGoFlaw(sys, r)
+		return err
 	}
 	return nil
+}
+
+// addGoFlaw adds the most severe other harm that the search has found. A Go model declares no repairs.
+func addGoFlaw(sys *gosystem.System, r *report.Report) {
+	first := r.Violation()
+	if other := advice.OtherHarm(first, sys.ViolatedIn(first.Trace), r.Result, false); other != nil {
+		r.FurtherFlaws = []report.Flaw{flawOf(advice.Showing(r, other, ""), nil)}
+	}
+}
+
+// addNeededFaults sets r.NeededFaults. It follows [goCheck.addFaultless], whose outcome it uses.
+func (c goCheck) addNeededFaults(ctx context.Context, r *report.Report) (err error) {
+	shown := r.Violation()
+	if r.FaultlessUndecided || r.Faultless.Property == shown.Name {
+		return nil
+	}
+
+	opt := c.adviceOptions()
+	opt.Decisive = shown.Name
+	r.NeededFaults = advice.NeededFaults(shown.Trace, func(kinds []string) checker.Decision {
+		if len(kinds) == 0 {
+			return checker.Holds
+		}
+		isDropped := func(f report.Fault) bool { return !slices.Contains(kinds, f.Kind) }
+		faults := faultList(slices.DeleteFunc(slices.Clone(r.Config.Faults), isDropped))
+		res, failed := c.searchAlso(ctx, strings.Join(faults, ","), opt)
+		if failed != nil {
+			err = failed
+			return checker.Undecided
+		}
+		return probe.Answer{Result: res}.Decision(shown.Name)
+	})
+	return err
+}
+
+// faultList writes each fault as [Faults] takes it.
+func faultList(faults []report.Fault) (list []string) {
+	for _, fault := range faults {
+		if fault.Budget == nil {
+			list = append(list, fault.Kind)
+		} else {
+			list = append(list, fmt.Sprint(fault.Kind, "=", *fault.Budget))
+		}
+	}
+	return list
 }
 
 // adviceOptions returns the options of a search that need only say which properties hold.
@@ -93,7 +142,7 @@ func (c goCheck) addFaultless(ctx context.Context, r *report.Report) error {
 	needsFault := slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool {
 		return p.Name == shown.Name && p.Decision == checker.Holds
 	})
-	r.FaultlessUndecided = !needsFault && !r.Faultless.Violated
+	r.FaultlessUndecided = !needsFault && r.Faultless.Property != shown.Name
 	return nil
 }
 
@@ -142,14 +191,7 @@ func (c goCheck) effectOfKind(ctx context.Context, safe *report.Report, kind str
 		return alone, err
 	}
 
-	var list []string
-	for _, own := range safe.Config.Faults {
-		if own.Budget == nil {
-			list = append(list, own.Kind)
-		} else {
-			list = append(list, fmt.Sprint(own.Kind, "=", *own.Budget))
-		}
-	}
+	list := faultList(safe.Config.Faults)
 	combined, err := c.effectOfFaults(ctx, safe, strings.Join(append(list, kind), ","))
 	if alone.Outcome == report.Minor && combined.Outcome != report.Breaks {
 		return alone, err

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
@@ -264,13 +265,19 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	err := addFaultless(ctx, p.searcher(r.Result).subject(), r)
-	if err != nil || p.Target.plainTypes != nil {
+	plain := p.searcher(r.Result)
+	if err := addCause(ctx, plain.subject(), r); err != nil {
 		return err
 	}
-	_, err = addExposure(probe.WithBudget(ctx, adviceWork), p.subject(), r)
-	p.noteAdviceSize(r.Exposure, asked)
-	return err
+
+	if p.Target.plainTypes == nil {
+		if _, err := addExposure(probe.WithBudget(ctx, adviceWork), p.subject(), r); err != nil {
+			return err
+		}
+		p.noteAdviceSize(r.Exposure, asked)
+		p.addFollowUps(r)
+	}
+	return plain.addSecondFlaw(ctx, p, repair.New(p.subject(), r.Violation(), repair.Quick), r)
 }
 
 // placeOf returns the position of an error in a model, as "lock.murphi:12", or "".

@@ -94,10 +94,21 @@ func FailsAt(ctx context.Context, check subject.Check, fix *report.Fix, verdictS
 	if fix == nil || fix.Unverified {
 		return false
 	}
+	answer, valid := tryAtFullSize(ctx, check, fix, verdictStates)
+	return !valid || answer.Violates(fix.Property)
+}
+
+// StaysUnsafeAt is [FailsAt] for a violation of any property.
+func StaysUnsafeAt(ctx context.Context, check subject.Check, fix *report.Fix, verdictStates int64) bool {
+	answer, _ := tryAtFullSize(ctx, check, fix, verdictStates)
+	return answer.Verdict == checker.Unsafe
+}
+
+func tryAtFullSize(ctx context.Context, check subject.Check, fix *report.Fix, verdictStates int64) (answer probe.Answer, valid bool) {
 	repaired, err := check.With(subject.Change{Task: fix.Flags, Params: fix.Params, Advisory: true})
 	if err != nil {
-		return true
+		return probe.Undecided(), false
 	}
-	answer, _ := probe.Decide(ctx, repaired, subject.Effort{States: min(2*verdictStates, sideStates), First: true})
-	return answer.Violates(fix.Property)
+	answer, _ = probe.Decide(ctx, repaired, subject.Effort{States: min(2*verdictStates, sideStates), First: true})
+	return answer, true
 }

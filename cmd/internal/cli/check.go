@@ -95,11 +95,6 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	details := o.needs(a.resultFormats(), reports)
 	details.Brief = o.format == "text" && len(reports) == 0 && a.resultOptions(&o.display).Brief && !o.full && !o.stats
 	details.FixBesideSafe = a.jsonVersion >= 2
-	if details.Repairs {
-		if err := p.AddCause(ctx, r); err != nil {
-			return a.specError(p, err)
-		}
-	}
 	if err := a.printVerdict(&o.display, r); err != nil {
 		return err
 	}
@@ -112,7 +107,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if err := a.print(&o.display, r); err != nil {
 		return err
 	}
-	return deliverAll(a, formats, reports, r)
+	return deliverAll(a, formats, reports, r, &o.appearance)
 }
 
 // resolveOutput turns --json into a format, and --output into a report.

@@ -13,6 +13,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
@@ -32,6 +33,7 @@ func TestClaims(t *testing.T) {
 	if !effort.Includes(t, effort.Standard) {
 		requests = requests[2:6] // small ones, with each kind of command
 	}
+	requests = append(requests, "check proper-lockfile", "check "+phrase.Shell(lockWithBug(t, "two_step_release")))
 	for seed := range cmp.Or(*claimRequests, effort.Size(0, 2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
 	}
@@ -242,6 +244,8 @@ func (c *claimCollector) visit(statement any) {
 		backed(s.Claim, true, " "+s.Length)
 	case report.Recommendation:
 		c.claims[report.Claim{Command: s.Command}] = true
+	case report.Flaw:
+		backed(s.Claim, true, "")
 	case report.Fix:
 		if !s.Unverified {
 			c.claims[report.Claim{Command: s.Command}], c.claims[report.Claim{Command: s.Command, Property: s.Property}] = true, true

@@ -92,5 +92,5 @@ func (a *app) writeCompared(o *compareOptions, files *compareFiles, c compared) 
 	if o.format != eventsFormat && (o.format != "text" || !o.quiet || files.answer != nil) {
 		err = a.deliver(files.answer, inForm(files.formats, o.format, c, a.textOptions(&o.appearance, files.answer == nil, false)))
 	}
-	return errors.Join(err, deliverAll(a, files.formats, withoutEvents(files.reports), c))
+	return errors.Join(err, deliverAll(a, files.formats, withoutEvents(files.reports), c, &o.appearance))
 }

@@ -34,10 +34,13 @@ func (s *appearance) addBriefFlag(cmd *cobra.Command) {
 	s.briefFlag = cmd.Flag("brief")
 }
 
+// asksForLong reports whether the user gave --brief=false.
+func (s *appearance) asksForLong() bool { return s.briefFlag != nil && s.briefFlag.Changed && !s.brief }
+
 // textOptions resolves the flags for output to stdout or to a file.
 func (a *app) textOptions(s *appearance, stdout, full bool) out.TextOptions {
 	byDefault := s.briefFlag != nil && !s.briefFlag.Changed && stdout && a.env.OutTerminal
-	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Full: full, JSONVersion: int(a.jsonVersion)}
+	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Lanes: s.asksForLong(), Full: full, JSONVersion: int(a.jsonVersion)}
 }
 
 // document holds the output flags of a command that writes one text or file.

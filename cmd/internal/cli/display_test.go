@@ -27,7 +27,7 @@ func onTerminal(t *testing.T, command string) string {
 
 func TestBriefIsTheDefaultOnATerminal(t *testing.T) {
 	const check = "check lease --rounds 1 --guard none "
-	for terminal, piped := range map[string]string{"": "--brief", "--brief=false": "", "--full": "--full"} {
+	for terminal, piped := range map[string]string{"": "--brief", "--brief=false": "--brief=false", "--full": "--full"} {
 		got, want := onTerminal(t, check+terminal), clitest.Run(t, strings.Fields(check+piped)...).Out
 		if got != want || strings.Contains(got, "Why false:") != (terminal != "") {
 			t.Errorf("%q on a terminal:\n%s\n%q in a pipe:\n%s", terminal, got, piped, want)

@@ -123,10 +123,10 @@ func discardFiles(files []reportFile) {
 }
 
 // deliverAll writes every report and puts the files in place.
-func deliverAll[T any](a *app, forms []form[T], files []reportFile, answer T) error {
+func deliverAll[T any](a *app, forms []form[T], files []reportFile, answer T, look *appearance) error {
 	var errs []error
 	for _, f := range files {
-		errs = append(errs, a.deliver(f.file, inForm(forms, f.format, answer, out.TextOptions{JSONVersion: int(a.jsonVersion)})))
+		errs = append(errs, a.deliver(f.file, inForm(forms, f.format, answer, out.TextOptions{Lanes: look.asksForLong(), JSONVersion: int(a.jsonVersion)})))
 	}
 	return errors.Join(errs...)
 }

@@ -21,7 +21,7 @@ var (
 	briefRisks  = regexp.MustCompile(`(?m)^But outside this check:(\n  .*)*`)
 	riskFlag    = regexp.MustCompile(`(--[a-z-]+) (\S+)`)
 	clauseBreak = regexp.MustCompile(`[.,:;](\s|$)|\\?\n| or \d+ other faults `)
-	endOfAnswer = regexp.MustCompile(`(?m)^(In short:|Details -)`)
+	endOfAnswer = regexp.MustCompile(`(?m)^Details -`)
 )
 
 // inFull undoes the abbreviations of a brief Fix.
@@ -92,7 +92,7 @@ func TestFixOfACoreLockIsNearTheTop(t *testing.T) {
 			lineOf := func(label string) int {
 				return 1 + slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool { return strings.HasPrefix(line, label) })
 			}
-			lines := []int{1, lineOf("Fix "), lineOf("In short:"), lineOf("Details "), lineOf("Why false:")}
+			lines := []int{1, lineOf("Fix "), lineOf("Details "), lineOf("In short:"), lineOf("Why false:")}
 			if lineOf("Fix ") > 20 || !slices.IsSorted(lines) {
 				t.Errorf("the parts begin on lines %v:\n%s", lines, text)
 			}

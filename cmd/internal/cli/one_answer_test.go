@@ -24,7 +24,7 @@ var (
 	lastStepInList = regexp.MustCompile(`(?m)^ *(\d+)\. [^\n]*(\n {5,}[^\n]*)*\[VIOLATION\]`)
 )
 
-// wantOneAnswer requires that each text of a report has one verdict, and that its headline, its run
+// wantOneAnswer requires that each text of a report has one verdict, and that its headline, its first run
 // and its picture are about the same property.
 func wantOneAnswer(t *testing.T, r *report.Report) {
 	t.Helper()
@@ -54,7 +54,7 @@ func wantOneAnswer(t *testing.T, r *report.Report) {
 	}
 
 	runs := violatedAfter.FindAllStringSubmatch(rendered["text"], -1)
-	if len(runs) != 1 {
+	if len(runs) != len(r.Flaws()) {
 		t.Fatalf("the text has %d runs:\n%s", len(runs), rendered["text"])
 	}
 	property, steps := runs[0][1], runs[0][2]
@@ -147,7 +147,11 @@ func TestGoResultHasOneAnswer(t *testing.T) {
 			t.Fatal(err)
 		}
 		harm, _ := words.PropertyOf("", r.Faultless.Property)
-		if want := "Even without a fault, " + harm.Fails + `; see verify.Faults("none").`; !strings.Contains(oneLine(text.String()), want) {
+		want := "Even without a fault, " + harm.Fails + `; see verify.Faults("none").`
+		if r.FurtherFlaw(r.Faultless.Property) != nil {
+			want = "Finding 2: " + harm.Fails + ". This happens without any fault"
+		}
+		if !strings.Contains(oneLine(text.String()), want) {
 			t.Errorf("seed %d lacks %q:\n%s", seed, want, &text)
 		}
 	}

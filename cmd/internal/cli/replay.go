@@ -96,7 +96,7 @@ func (a *app) runReplay(o *replayOptions, args []string) error {
 	if err := a.print(&o.display, r); err != nil {
 		return err
 	}
-	if err := deliverAll(a, formats, reports, r); err != nil {
+	if err := deliverAll(a, formats, reports, r, &o.appearance); err != nil {
 		return err
 	}
 	if r.Result.Verdict == checker.Unsafe {

@@ -67,7 +67,7 @@ func (a *app) runSimulate(cmd *cobra.Command, o *simulateOptions, name string) e
 	if err := a.print(&o.display, r); err != nil {
 		return err
 	}
-	if err := deliverAll(a, formats, reports, r); err != nil {
+	if err := deliverAll(a, formats, reports, r, &o.appearance); err != nil {
 		return err
 	}
 	a.exit = ofVerdict(r.Result.Verdict)

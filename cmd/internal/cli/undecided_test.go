@@ -103,7 +103,7 @@ func TestSizeIsNoPartOfAFix(t *testing.T) {
 func TestDataLossOfOneFaultShowsUnderAll(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	checkCases(t,
-		timingCase{"check redisson --faults all --brief", cli.ExitUnsafe, "overwrite a newer holder's data All it takes is a client pause", "not decided"},
+		timingCase{"check redisson --faults all --brief", cli.ExitUnsafe, "overwrite a newer holder's data. All it takes is a client pause", "not decided"},
 		timingCase{"graph ttl --faults all --max-states 3000 --what depth --format dot", cli.ExitOK, "a way to the violation", "shortest"},
 		timingCase{"compare redisson --faults all --max-states 3000 --expect no-data-loss", cli.ExitUnsafe, "no-stale-write", "not decided"},
 	)

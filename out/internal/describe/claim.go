@@ -112,6 +112,8 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return ""
 	case first.Decision == checker.Holds:
 		return stillHolds(r, w)
+	case r.FurtherFlaw(first.Name) != nil:
+		return ""
 	case first.Decision == checker.Violated:
 		return "In another run, " + Failing(r, first) + "."
 	case mayLoseData && undecided != nil:

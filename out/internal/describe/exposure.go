@@ -243,11 +243,11 @@ func Open(r *report.Report) (facts Facts) {
 		}
 		facts = facts.With("Undecided", topic+"; add "+phrase.Or(kinds)+" to verify.Faults")
 	case topic != "" && timeLimitUndecided(r):
-		facts = facts.With("Undecided", topic+", and a time limit; run "+followUp(r, "explain"))
+		facts = undecided(r, topic+", and a time limit", "explain", r.ExplainCommand)
 	case topic != "":
-		facts = facts.With("Undecided", topic+"; run "+followUp(r, "explain"))
+		facts = undecided(r, topic, "explain", r.ExplainCommand)
 	case timeLimitUndecided(r):
-		facts = facts.With("Undecided", "a time limit; run "+followUp(r, "threshold"))
+		facts = undecided(r, "a time limit", "threshold", r.ThresholdCommand)
 	}
 
 	if order := e.CrossResource; order != nil && order.Outcome == report.NotDecided {
@@ -258,6 +258,18 @@ func Open(r *report.Report) (facts Facts) {
 		facts = facts.With("Advice", phrase.And(topics)+" were checked only with "+e.Size)
 	}
 	return facts
+}
+
+// decideLabel is the label of the command that decides what is undecided.
+const decideLabel = "Decide"
+
+// undecided names an open question, and the command that takes it up if its arguments are known.
+func undecided(r *report.Report, topic, command, arguments string) Facts {
+	facts := Facts{}.With("Undecided", topic)
+	if arguments == "" {
+		return facts
+	}
+	return facts.With(decideLabel, "lockcheck "+command+" "+Spell(r, arguments))
 }
 
 // adviceTopics names what the further searches of a result have tried.
@@ -278,26 +290,20 @@ func adviceTopics(r *report.Report, e *report.Exposure) (topics []string) {
 // undecidedAdvice names the most important undecided question about repairs, faults and jobs, or returns "".
 func undecidedAdvice(r *report.Report, e *report.Exposure) string {
 	showsFix := r.Result == nil || r.Result.Verdict != checker.Safe
-	faults := report.WithOutcome(e.Faults, report.NotDecided)
+	faults := byProminence(e.UndecidedFaults(false))
 	switch {
 	case showsFix && e.FixUndecided:
 		return "whether " + e.Untried + " repairs it"
-	case showsFix && hasUndecidedFault(e.Fix):
-		return "what the fix leaves"
+	case showsFix && e.Fix != nil && e.Fix.RestUndecided:
+		return "whether the fix leaves another violation, which Verify does not check"
+	case showsFix && len(e.UndecidedFaults(true)) > 0:
+		return "whether the fix withstands " + phrase.Or(shortNames(r, byProminence(e.UndecidedFaults(true))))
 	case len(faults) > 0:
-		return prose.Plural(len(faults), "other fault")
+		return "the effect of " + phrase.Or(shortNames(r, faults))
 	case e.Reading != nil && e.Reading.Outcome == report.NotDecided:
 		return "a job that reads"
 	}
 	return ""
-}
-
-// hasUndecidedFault reports whether a longer search could tell more about a fix, which may be nil.
-// The faults against which the model cannot judge the fix do not count.
-func hasUndecidedFault(fix *report.Fix) bool {
-	return fix != nil && slices.ContainsFunc(fix.Faults, func(f report.FaultEffect) bool {
-		return f.Outcome == report.NotDecided && !slices.Contains(fix.NotFor, f.Kind)
-	})
 }
 
 // timeLimitUndecided reports whether the search for the longest safe work or fault ended early.

@@ -38,11 +38,6 @@ func proofClaim(res *checker.Result) []string {
 // followsCheck reports whether a proof was to extend a check with the default number of clients.
 func followsCheck(res *checker.Result) bool { return res.Proof != nil && res.Proof.Asked != "" }
 
-// followUp names a command such as explain, which refuses a number of clients that needs a proof.
-func followUp(r *report.Report, command string) string {
-	return joined("`lockcheck "+command+"`", exactSize(r))
-}
-
 // exactSize returns a phrase such as "with --clients 2" if r is about any number of clients, and otherwise "".
 func exactSize(r *report.Report) string {
 	switch {

@@ -40,6 +40,7 @@ type page struct {
 	Model                report.Model
 	Tool, About, Command string
 	Properties           []property
+	Flaws                []Flaw
 
 	Traced                  bool // whether the remaining fields are set
 	Heading, Story, LeftOut string
@@ -95,6 +96,7 @@ func newPage(r *report.Report, shown *checker.PropertyResult, maxSteps int) *pag
 	for _, q := range r.Result.Properties {
 		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(r, q), describe.Meaning(r, q)})
 	}
+	p.Flaws = FurtherFlaws(r, maxSteps)
 	if shown != nil {
 		p.addTrace(r, shown, maxSteps)
 	}

@@ -75,6 +75,7 @@ func TestSchemasHaveEveryKeyThatIsWritten(t *testing.T) {
 func TestSchemasHaveEveryKeyThatTheManualNames(t *testing.T) {
 	keys := schemaKeys(t)
 	otherNames := strings.Fields("breaks lesser freeze conf env explain events junit sarif github") // values, commands and formats
+	otherNames = append(otherNames, "not_reached")                                                  // a key of lockcheck-live, which has no schema
 	path := regexp.MustCompile("`\\.?([a-z][a-z_.\\[\\]]*)`")
 	for name, text := range readFiles(t, "../../../docs/*/*.md") {
 		heading := ""

@@ -54,9 +54,18 @@ type (
 		Requirements []jsonRequirement `json:"requirements,omitempty"`
 
 		Answer   string        `json:"answer"`
+		Flaws    []jsonFlaw    `json:"findings,omitempty"`
 		Exposure *jsonExposure `json:"other_faults,omitempty"`
 
 		Diagnosis *jsonDiagnosis `json:"diagnosis,omitempty"`
+	}
+	jsonFlaw struct {
+		Property string     `json:"property"`
+		Text     string     `json:"text"`
+		Command  string     `json:"command"`
+		Repair   *string    `json:"repair"`
+		Needs    []string   `json:"needed_faults,omitempty"`
+		Trace    *jsonTrace `json:"trace,omitempty"`
 	}
 	jsonRequirement struct {
 		Flag     string `json:"flag"`
@@ -95,12 +104,27 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 	if size := describe.LivenessSize(r.Result); size != "" {
 		j.Notes = append(j.Notes, size)
 	}
+	for i, flaw := range r.Flaws() {
+		j.Flaws = append(j.Flaws, jsonFlawOf(flaw, i > 0))
+	}
 	for _, q := range r.Requirements {
 		outage := cmp.Or(q.Outage, &report.OutageScope{})
 		j.Requirements = append(j.Requirements, jsonRequirement{q.Flag, q.Value, q.Property, q.String(), outage.Kinds, risksOf(outage.Risks)})
 	}
 	for _, m := range r.Remedies {
 		j.Repairs = append(j.Repairs, jsonRemedy{m.Flags, m.Title, m.Verdict.String(), m.Property.String(), append([]string{}, m.Others...)})
+	}
+	return j
+}
+
+// jsonFlawOf converts a finding. The trace of the first is among the result's properties already.
+func jsonFlawOf(flaw report.Flaw, withTrace bool) jsonFlaw {
+	j := jsonFlaw{Property: flaw.Claim.Property, Text: describe.FlawHarm(flaw), Command: flaw.Claim.Command, Needs: flaw.Report.NeededFaults}
+	if flaw.Repair != nil {
+		j.Repair = &flaw.Repair.Flags
+	}
+	if withTrace {
+		j.Trace = jsonTraceOf(flaw.Report.Violation().Trace)
 	}
 	return j
 }

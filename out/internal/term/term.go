@@ -21,10 +21,12 @@ type TextOptions struct {
 	Full   bool // list every step with all its changes
 	Stats  bool // list how often each rule was enabled and taken
 	Brief  bool // fit one screen; Full and Stats override it
+	Lanes  bool // draw the run of a long result as a diagram, instead of listing its steps
 
 	JSONVersion int // for JSON formats; 0 is 1
 
-	// AdviceFirst moves the steps of a long result that is written in two parts to the second, below the advice.
+	// AdviceFirst leaves all but the headline of a result that is written in two parts to the second,
+	// because the advice may add a finding above the steps.
 	AdviceFirst bool
 }
 

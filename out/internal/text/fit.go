@@ -17,6 +17,7 @@ type block struct {
 // block captures what write prints, so that [printer.fit] can decide later whether to show it.
 func (p *printer) block(priority int, write func(*printer)) block {
 	b := block{newPrinter(p.opt), priority}
+	b.labelWidth = p.labelWidth
 	write(b.printer)
 	return b
 }

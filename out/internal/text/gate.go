@@ -63,8 +63,8 @@ func (p *printer) gateHeadline(suite *report.Comparison) {
 	}
 }
 
-// TableGate writes the outcome of a table's gate, if it has one: the cells that fail it, and the
-// counterexample of the first.
+// TableGate writes the outcome of a table's gate, if it has one: the cells that fail it, with the
+// counterexample of the first directly below that.
 func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	g := finding.GateOf(m)
 	if g == nil {
@@ -73,21 +73,13 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	p := newPrinter(opt)
 	p.labelWidth = briefLabelWidth
 	p.wrap("", g.Title, styleOfVerdict(string(g.Level)))
-	for _, f := range g.Failures {
+	for i, f := range g.Failures {
 		p.wrap("- ", f.Cells()+": "+f.Reason, term.Plain)
-	}
-
-	hasCounterexample := g.Failures != nil && g.Failures[0].Example.Property != nil
-	if hasCounterexample {
-		example := g.Failures[0].Example.Unabridged()
-		r := example.Check.Report
-		p.story(scene.Continued(r, r.Paced(example.Property)), p.rows()+briefRows)
-		p.stuckState(r, example.Property)
-		p.blank()
-		p.paragraphs(scene.StuckText(example.Property.Trace))
-		p.paragraphs(describe.Start(r, example.Property))
-		if !r.GoModel {
-			p.command("See why", describe.CheckCommand(r, example.Check.Command))
+		if i == 0 && f.Example.Property != nil {
+			p.gateRun(f.Example.Unabridged())
+			if len(g.Failures) > 1 {
+				p.blank()
+			}
 		}
 	}
 
@@ -97,6 +89,18 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	}
 	_, err := io.WriteString(w, "\n")
 	return err
+}
+
+// gateRun writes the counterexample of a cell that fails a gate, and the command that repeats it.
+func (p *printer) gateRun(example finding.Finding) {
+	r := example.Check.Report
+	p.story(scene.Continued(r, r.Paced(example.Property)), p.rows()+briefRows)
+	p.stuckState(r, example.Property)
+	p.blank()
+	p.paragraphs(scene.StuckText(example.Property.Trace), describe.Start(r, example.Property))
+	if !r.GoModel {
+		p.command("See why", describe.CheckCommand(r, example.Check.Command))
+	}
 }
 
 // gateCheck writes the answer of one check in a suite and, if it fails, the settings or faults to blame.

@@ -14,9 +14,8 @@ import (
 //
 // A short run of a user's model is written whole, because nothing says which of its steps matter.
 func (p *printer) story(s *scene.Scene, maxRows int) {
-	const shortRun = 30 // steps
 	p.blank()
-	if !s.Library && len(s.Steps) <= shortRun {
+	if isShortOwnRun(s) {
 		p.storySteps(s, s.Outline(len(s.Steps)))
 		return
 	}
@@ -30,6 +29,14 @@ func (p *printer) story(s *scene.Scene, maxRows int) {
 		}
 	}
 }
+
+func isShortOwnRun(s *scene.Scene) bool {
+	const shortRun = 30 // steps
+	return !s.Library && len(s.Steps) <= shortRun
+}
+
+// storyIsWhole reports whether [printer.story] writes every step, if it has room.
+func storyIsWhole(s *scene.Scene) bool { return isShortOwnRun(s) || len(s.Steps) <= maxStory }
 
 // storySteps writes some steps of a run as a numbered list. It marks the faults, the outcome, and
 // the start of a loop that repeats for ever.
@@ -72,6 +79,10 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 			text += " [" + step.Outcome + "]"
 			style = term.Bad
 		}
-		p.wrap(prefix, text, style)
+		if p.wholeSteps {
+			p.line(prefix + term.Paint(prose.OneLine(text), style, p.opt.Colour))
+		} else {
+			p.wrap(prefix, text, style)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"math/big"
 	"slices"
+	"strconv"
 	"sync"
 
 	"lockcheck/checker/internal/advice/caveat"
@@ -286,18 +287,12 @@ func (t *table) measureSizes(ctx context.Context, faulty subject.Check, kind, si
 	limit, err := limits.OfFault(ctx, faulty, kind, sizeFlag, states*probe.TransitionsPerState, words.Severe(faulty.Properties)...)
 	t.recordBug(err)
 	if limit.Undecided {
-		return undecided
+		return t.breaksAsWithFewNodes(ctx, faulty, kind, sizeFlag, states)
 	}
 
 	// Classify the fault at the size that was found, not at its default: lesser properties may
 	// fail only at a large size too, and a small clock jump never fires.
-	duration, _ := faulty.DurationOf(sizeFlag)
-	size, _ := duration.Parse(cmp.Or(limit.FirstUnsafe, limit.LastSafe))
-	effect := undecided
-	atLimit, err := faulty.WithDurations(map[string]*big.Rat{sizeFlag: size})
-	if err == nil {
-		effect = t.classify(ctx, atLimit, states)
-	}
+	effect := t.classifyAt(ctx, faulty, sizeFlag, cmp.Or(limit.FirstUnsafe, limit.LastSafe), states)
 
 	switch {
 	case effect.Outcome == report.Breaks && limit.LastSafe != "":
@@ -309,6 +304,43 @@ func (t *table) measureSizes(ctx context.Context, faulty subject.Check, kind, si
 		effect = t.classify(ctx, faulty, states)
 	}
 	return effect
+}
+
+// breaksAsWithFewNodes takes the size from which a fault breaks three nodes, and tries it on the check's
+// own. Bisecting takes many SAFE searches, but a violation is found early. Without one, the cell is undecided.
+func (t *table) breaksAsWithFewNodes(ctx context.Context, faulty subject.Check, kind, sizeFlag string, states int64) cell {
+	const fewNodes = 3
+	flag := faulty.FlagOf("nodes")
+	if nodes, _ := strconv.Atoi(faulty.Settings.Params[flag]); nodes <= fewNodes {
+		return undecided
+	}
+	small, err := faulty.With(subject.Change{Task: "--faults " + kind, Params: params{flag: strconv.Itoa(fewNodes)}, Probe: true, Advisory: true})
+	if err != nil {
+		return undecided
+	}
+	limit, err := limits.OfFault(ctx, small, kind, sizeFlag, states*probe.TransitionsPerState, words.Severe(faulty.Properties)...)
+	t.recordBug(err)
+	if limit.Undecided || limit.FirstUnsafe == "" {
+		return undecided
+	}
+
+	effect := t.classifyAt(ctx, faulty, sizeFlag, limit.FirstUnsafe, states)
+	if effect.Outcome != report.Breaks {
+		return undecided
+	}
+	effect.From = limit.FirstUnsafe
+	return effect
+}
+
+// classifyAt is [table.classify] with another value of a duration.
+func (t *table) classifyAt(ctx context.Context, check subject.Check, flag, value string, states int64) cell {
+	duration, _ := check.DurationOf(flag)
+	size, _ := duration.Parse(value)
+	changed, err := check.WithDurations(map[string]*big.Rat{flag: size})
+	if err != nil {
+		return undecided
+	}
+	return t.classify(ctx, changed, states)
 }
 
 // classify searches a check, and returns its most severe harm.

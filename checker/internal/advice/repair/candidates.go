@@ -28,6 +28,11 @@ type candidate struct {
 func candidates(check subject.Check, violation *checker.PropertyResult) []candidate {
 	list := candidateList{check: check, current: check.Values()}
 	for _, reversal := range advice.Reversals(check.Config) {
+		// A user whose renewal is wrong wants a right one, and not the default, which is none.
+		setsSameFlags := func(r specs.Repair) bool { return r.OnlyFor == nil && sameFlags(r.Params, reversal.Params) }
+		if i := slices.IndexFunc(check.Repairs(), setsSameFlags); i >= 0 && !check.Fenced(check.Repairs()[i].Params) {
+			list.add(check.Repairs()[i], candidate{undoes: true, declared: true})
+		}
 		list.add(reversal, candidate{undoes: true})
 	}
 	// The remaining repairs protect data, so they cannot help a client that starves.
@@ -65,6 +70,11 @@ func candidates(check subject.Check, violation *checker.PropertyResult) []candid
 		list.add(versionCheck(check), candidate{})
 	}
 	return list.all
+}
+
+// sameFlags reports whether two changes set the same parameters, to whatever values.
+func sameFlags(a, b params) bool {
+	return maps.EqualFunc(a, b, func(string, string) bool { return true })
 }
 
 // versionCheck returns the repair in which storage compares the version that the job has read.

@@ -9,18 +9,13 @@ import (
 	"lockcheck/checker/report"
 )
 
-// counterfactual replays the schedule of a counterexample on a repaired model.
-// It returns nil if the schedule does not fit that model at all.
-func counterfactual(check subject.Check, trace *checker.Trace, remedy report.Remedy) (*report.Counterfactual, error) {
-	repaired, err := check.With(subject.Change{Params: remedy.Params})
-	if err != nil {
-		return nil, nil
-	}
+// Follow takes the steps of a check's trace in the repaired check, as far as they are possible. It
+// returns nil if they do not fit that model at all.
+func Follow(check, repaired subject.Check, trace *checker.Trace) (*naive.Followed, error) {
 	original, err := trace.Replay(check.Model, check.Ranks)
 	if err != nil {
 		return nil, err
 	}
-
 	start, err := naive.StartStep(repaired.Model, int(trace.StartInstance), repaired.Ranks)
 	if err != nil {
 		return nil, nil
@@ -28,6 +23,20 @@ func counterfactual(check subject.Check, trace *checker.Trace, remedy report.Rem
 	followed, err := naive.Follow(repaired.Model, start, original.Plan(), repaired.Ranks)
 	if err != nil {
 		return nil, nil
+	}
+	return followed, nil
+}
+
+// counterfactual replays the schedule of a counterexample on a repaired model.
+// It returns nil if the schedule does not fit that model at all.
+func counterfactual(check subject.Check, trace *checker.Trace, remedy report.Remedy) (*report.Counterfactual, error) {
+	repaired, err := check.With(subject.Change{Params: remedy.Params})
+	if err != nil {
+		return nil, nil
+	}
+	followed, err := Follow(check, repaired, trace)
+	if followed == nil {
+		return nil, err
 	}
 
 	replay := &report.Counterfactual{Flags: remedy.Flags, Title: remedy.Title}

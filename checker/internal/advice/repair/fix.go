@@ -138,7 +138,20 @@ func (s *Search) partial(ctx context.Context, whole *trial) (fix *report.Fix, de
 		fix.Leaves = others[0]
 		fix.Left = whole.check.Claim(others[0], true, nil)
 	}
+	fix.RestUndecided = whole.undecided()
 	return fix, true
+}
+
+// Declared returns the repairs that the model or the catalogue names and that users can make, without trying them.
+func (s *Search) Declared() (all []*report.Fix) {
+	for i, c := range s.candidates {
+		if c.declared && practical(s.check, c.Params) {
+			untried := s.describe(&trial{set: []int{i}, params: c.Params})
+			untried.Unverified = true
+			all = append(all, untried)
+		}
+	}
+	return all
 }
 
 // describe returns a trial as a fix. The last candidate of its set gives the title, and the
@@ -175,12 +188,17 @@ func (s *Search) describe(t *trial) *report.Fix {
 
 // Command returns the arguments of "lockcheck check" for a check with a fix.
 func Command(check subject.Check, fix *report.Fix) string {
+	return CommandFor(check, fix, fix.Selects...)
+}
+
+// CommandFor is [Command] for other properties, or else for those of the request.
+func CommandFor(check subject.Check, fix *report.Fix, properties ...string) string {
 	if !fix.Fencing {
-		return check.CommandWith(fix.Params, fix.Selects...)
+		return check.CommandWith(fix.Params, properties...)
 	}
 	others := maps.Clone(fix.Params)
 	delete(others, check.FlagOf("guard"))
-	return check.CommandWith(others, fix.Selects...) + " --fencing"
+	return check.CommandWith(others, properties...) + " --fencing"
 }
 
 // onlyAddsFencing reports whether a candidate makes storage check the tokens of an unfenced lock,

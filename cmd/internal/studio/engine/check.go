@@ -74,6 +74,8 @@ func (e *Engine) report(ctx context.Context, req *CheckRequest, progress func(an
 	}
 	if req.Explain {
 		err = p.Complete(ctx, r, verify.Details{Repairs: true})
+	} else {
+		err = p.AddCause(ctx, r) // or the sentence on screen would change when the advice arrives
 	}
 	return p.PlanOf(r), r, err
 }

@@ -88,6 +88,19 @@ export function VerdictBar({ check, error, more, children }) {
   </div>`;
 }
 
+const commandLabels = ['Verify', 'Code', 'Decide'];
+
+/** A finding that the run on screen would hide. @param {{finding: FurtherFinding}} props */
+function Finding({ finding }) {
+  return html`<section class="finding">
+    <h3>${finding.heading}</h3>
+    <p>${withCode(finding.sentences.join(' '))}</p>
+    <ol>${finding.steps.map(({ number, time, text, fault, outcome }) => html`<li value=${number}>
+      ${time && `${time} `}${text}${fault && html` <strong>[fault: ${fault}]</strong>`}${outcome && html` <strong>[${outcome}]</strong>`}</li>`)}</ol>
+    ${finding.draw && html`<dl class="figures"><dt>Draw</dt><dd><code>${finding.draw}</code></dd></dl>`}
+  </section>`;
+}
+
 /** The rest of the terminal's answer: the faults that a SAFE left out, the fix, the assumptions. @param {{check: CheckState}} props */
 export function Advice({ check }) {
   const answer = answerOf(check);
@@ -97,6 +110,7 @@ export function Advice({ check }) {
     ${answer.exposed && html`<p>${answer.exposed}</p>`}
     ${answer.risks.length > 0 && html`<ul>${answer.risks.map((text) => html`<li>${withCode(capital(text))}</li>`)}</ul>`}
     <dl class="figures">${answer.facts.map(({ label, texts }) => html`<dt>${label}</dt>
-      <dd>${texts.map((text) => html`<div>${label === 'Verify' || label === 'Code' ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
+      <dd>${texts.map((text) => html`<div>${commandLabels.includes(label) ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
+    ${answer.findings.map((finding) => html`<${Finding} finding=${finding} />`)}
   </div>`;
 }

@@ -1,0 +1,65 @@
+package advice
+
+import (
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
+)
+
+// OtherHarm returns the most severe violation in res that tells more than the counterexample of first
+// does, or nil. inFirstRun lists the properties that this counterexample violates on its way. If
+// repaired, res is of a check in which that run is impossible, so the same harm is another race.
+func OtherHarm(first *checker.PropertyResult, inFirstRun []string, res *checker.Result, repaired bool) *checker.PropertyResult {
+	for i, q := range res.Properties { // the most severe first
+		if q.Decision != checker.Violated || q.Trace == nil {
+			continue
+		}
+		isNew := !slices.Contains(inFirstRun, q.Name)
+		if isSameHarm(first, &q) {
+			isNew = repaired
+		}
+
+		// A step that fails ends its run, which then looks stuck too.
+		followsFailure := first.Trace.Why.Failure != nil && isStuck(&q) && !repaired
+		if isNew && !followsFailure {
+			return &res.Properties[i]
+		}
+	}
+	return nil
+}
+
+// isSameHarm reports whether two properties stand for one kind of damage.
+func isSameHarm(a, b *checker.PropertyResult) bool {
+	bothLoseData := words.LosesData(a.Name) && words.LosesData(b.Name)
+	return a.Name == b.Name || bothLoseData || isStuck(a) && isStuck(b)
+}
+
+func isStuck(q *checker.PropertyResult) bool {
+	return q.Kind == property.Liveness || q.Kind == property.Deadlock || q.Kind == checker.KindLeadsTo
+}
+
+// Showing returns a copy of a report whose only violation is q, without what describes another run.
+// command is that of a check that shows q.
+func Showing(r *report.Report, q *checker.PropertyResult, command string) *report.Report {
+	shown := *r
+	shown.Command = command
+	shown.Result = new(*r.Result)
+	shown.Result.Properties = []checker.PropertyResult{*q}
+
+	if r.Faultless.Property != q.Name || !HasFault(q.Trace) {
+		shown.Faultless = report.Claim{}
+	}
+	shown.FaultlessRun = nil
+	shown.FaultlessUndecided = false
+	shown.NeededFaults = nil
+	shown.FewerFaults = report.Claim{}
+	shown.Exposure = nil
+	shown.Downtime = nil
+	shown.Notes = nil
+	shown.AllShortest, shown.Next = false, 0
+	shown.Result.Properties[0].Shortest = nil
+	return &shown
+}

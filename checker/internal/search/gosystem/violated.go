@@ -1,0 +1,24 @@
+package gosystem
+
+import (
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/model/murphi"
+)
+
+// ViolatedIn returns the invariants that are false at some step of one of the system's counterexamples.
+func (s *System) ViolatedIn(t *checker.Trace) (names []string) {
+	states := [][]uint64{s.starts()[t.StartInstance]}
+	for i, instance := range t.Instances {
+		states = append(states, s.take(s.steps[instance.Rule], states[i]))
+	}
+
+	for _, c := range s.conditions {
+		isFalse := func(state []uint64) bool { return !s.test(c.label, c.holds, state) }
+		if c.kind == murphi.Invariant && slices.ContainsFunc(states, isFalse) {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}

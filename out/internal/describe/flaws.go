@@ -1,0 +1,115 @@
+package describe
+
+import (
+	"slices"
+	"strconv"
+
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+)
+
+// This file words the findings of a result that has more than one. See [report.Report.Flaws].
+
+// DrawLabel is the label of the command that draws a run.
+const DrawLabel = "Draw"
+
+// FurtherAnswers continues the [Answer] with a clause for each further finding.
+func FurtherAnswers(r *report.Report) (clauses []string) {
+	for _, flaw := range r.FurtherFlaws {
+		harm := Failing(flaw.Report, flaw.Report.Violation())
+		switch {
+		case flaw.Repair == nil:
+			clauses = append(clauses, "and, in another run, "+harm)
+		case flaw.Claim.Property == r.Violation().Name:
+			clauses = append(clauses, "and, even with "+repairName(flaw)+", another race does the same")
+		default:
+			clauses = append(clauses, "and, even with "+repairName(flaw)+", "+harm)
+		}
+	}
+	return clauses
+}
+
+// furtherSentences is [FurtherAnswers] for a format whose headline is set apart.
+func furtherSentences(r *report.Report) (sentences []string) {
+	for _, clause := range FurtherAnswers(r) {
+		sentences = append(sentences, prose.Sentence(clause))
+	}
+	return sentences
+}
+
+// Lead returns the sentences that follow the headline of an UNSAFE, where its findings have no headings.
+func Lead(r *report.Report) []string {
+	return nonEmpty(append([]string{LeadCause(r), FaultlessHarm(r)}, furtherSentences(r)...)...)
+}
+
+func repairName(flaw report.Flaw) string {
+	if flaw.Repair.Flags == "--fencing" {
+		return "fencing"
+	}
+	return flaw.Repair.Flags
+}
+
+// FlawName returns the name by which a result refers to the finding with an index.
+func FlawName(index int) string { return "Finding " + strconv.Itoa(index+1) }
+
+// FlawHarm says what goes wrong in a finding, as a clause.
+func FlawHarm(flaw report.Flaw) string {
+	harm := Failing(flaw.Report, flaw.Report.Violation())
+	if flaw.Repair == nil {
+		return harm
+	}
+	return "even with " + repairName(flaw) + ", " + harm
+}
+
+// FlawSentences returns what is said between the heading of a further finding and its steps.
+func FlawSentences(r *report.Report) []string {
+	aboutOthers := mostSevere(r, r.Violation())
+	circumstances := filter(Circumstances(r), func(text string) bool { return text != aboutOthers })
+	return nonEmpty(append(append([]string{LeadCause(r)}, circumstances...), Notes(r)...)...)
+}
+
+// DrawCommand returns the command that draws the counterexample of a report, or "" if it has no command line.
+func DrawCommand(r *report.Report) string {
+	switch {
+	case r.Command == "":
+		return ""
+	case r.Next > 0: // graph draws only the first counterexample
+		return Command(r) + " --report svg=trace.svg"
+	}
+	return "lockcheck graph " + Spell(r, r.Command) + " -o trace.svg"
+}
+
+// unrepairedFlaw says that the fix of a report leaves its second finding, or returns "".
+func unrepairedFlaw(r *report.Report) string {
+	if len(r.FurtherFlaws) == 0 || r.FurtherFlaws[0].Repair == nil {
+		return ""
+	}
+	return "This does not repair finding 2."
+}
+
+// WithFaultlessRun returns r with its run that needs no fault, if it has one, since the reader would
+// blame the fault of the shortest. A fix holds under all the check's faults, so it repairs that run too.
+func WithFaultlessRun(r *report.Report) *report.Report {
+	run := r.FaultlessRun
+	if run == nil {
+		return r
+	}
+	shown := *r
+	shown.Result = new(*r.Result)
+	shown.Result.Properties = slices.Clone(r.Result.Properties)
+	violation := shown.Violation()
+	violation.Trace = run.Violation().Trace
+	violation.Depth = run.Violation().Depth
+	violation.FoundWith = ""
+
+	// These describe the run.
+	shown.Faultless = report.Claim{}
+	shown.Command = run.Command
+	shown.Pace, shown.Timers = run.Pace, run.Timers
+	onlyForShortest := func(note string) bool { return !slices.Contains(run.Notes, note) }
+	shown.Notes = slices.DeleteFunc(slices.Clone(r.Notes), onlyForShortest)
+	shown.Downtime = nil
+	doubtsFault := func(c report.Caveat) bool { return c.Kind == report.CaveatApproximate && !c.IsWarning() }
+	shown.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), doubtsFault)
+	return &shown
+}

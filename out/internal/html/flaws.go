@@ -1,0 +1,49 @@
+package html
+
+import (
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+)
+
+// A Flaw is a finding after the first, for a page.
+type Flaw struct {
+	Heading   string     `json:"heading"`
+	Sentences []string   `json:"sentences"`
+	Steps     []FlawStep `json:"steps"`
+	Draw      string     `json:"draw"` // a command, or empty
+}
+
+// A FlawStep is a step of its run.
+type FlawStep struct {
+	Number  int    `json:"number"`
+	Time    string `json:"time"` // empty in an untimed run
+	Text    string `json:"text"`
+	Fault   string `json:"fault"`   // its kind, or empty
+	Outcome string `json:"outcome"` // such as VIOLATION, or empty
+}
+
+// FurtherFlaws returns the findings of a report after the first, each with at most maxSteps steps.
+func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
+	all := []Flaw{}
+	for i, found := range r.FurtherFlaws {
+		shown := describe.WithFaultlessRun(found.Report)
+		flaw := Flaw{
+			Heading:   describe.FlawName(i+1) + ": " + describe.FlawHarm(found),
+			Sentences: append([]string{}, describe.FlawSentences(shown)...),
+			Steps:     []FlawStep{},
+			Draw:      describe.DrawCommand(shown),
+		}
+		s := scene.Continued(shown, scene.Shown(shown))
+		for _, step := range s.Outline(maxSteps) {
+			item := FlawStep{Number: step.Index, Time: step.Time, Text: prose.Clip(s.Caption(step)), Fault: step.Fault}
+			if step.Final {
+				item.Outcome = step.Outcome
+			}
+			flaw.Steps = append(flaw.Steps, item)
+		}
+		all = append(all, flaw)
+	}
+	return all
+}
