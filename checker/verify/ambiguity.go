@@ -33,7 +33,7 @@ func (p *Plan) renewalWarning() string {
 	for _, option := range p.Target.entry().Options() {
 		if option.Sets["renewal"] == "off" && config.Given(option.Flag) {
 			flag := strings.ToLower(wordStart.ReplaceAllString(option.Name, "-$0"))
-			return fmt.Sprintf("The lock renews its --%s. If you pass a %s, give --%s.", option.Flag, option.Name, flag)
+			return fmt.Sprintf("--%s keeps the watchdog. If you pass a %s, give --%s.", option.Flag, option.Name, flag)
 		}
 	}
 	return ""

@@ -23,8 +23,8 @@ func isLiveness(q checker.PropertyResult) bool {
 	return q.Kind == property.Liveness || q.Kind == property.Deadlock
 }
 
-// unrefutedLiveness returns the properties about getting stuck that hold with the default number of clients.
-func (g *generalization) unrefutedLiveness() (names []string) {
+// livenessGoals returns the properties about getting stuck that hold with the default number of clients.
+func (g *generalization) livenessGoals() (names []string) {
 	for _, q := range g.Own.Properties {
 		if isLiveness(q) && q.Decision == checker.Holds {
 			names = append(names, q.Name)
@@ -35,7 +35,7 @@ func (g *generalization) unrefutedLiveness() (names []string) {
 
 // confirmLiveness searches other numbers of clients, if a SAFE or a gate would rely on liveness.
 func (g *generalization) confirmLiveness(ctx context.Context) error {
-	goals := g.unrefutedLiveness()
+	goals := g.livenessGoals()
 	if goals == nil || g.plan.clients() == 0 {
 		return nil
 	}
@@ -60,8 +60,8 @@ func (g *generalization) confirmLiveness(ctx context.Context) error {
 func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 	s, need := g.settings, report.Required
 	isUngatedCell := s.InTable && !s.GatesLiveness
-	if isUngatedCell && g.givenStates() == 0 {
-		s.MaxStates = searchBudget.cell
+	if isUngatedCell {
+		s.MaxStates = cmp.Or(g.givenStates(), searchBudget.cell)
 		need = report.BestEffort
 	}
 	if err := g.searchLiveness(ctx, s, need); err != nil {
@@ -69,19 +69,18 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 	}
 
 	// An exact check warns of what one more client does. Here that client is part of the request.
-	extra := g.plan.clients() + 1
-	isUntried := extra > livenessClients && extra <= mostClients(&g.plan.Request)
-	if !isUntried || g.known().Result.Verdict != checker.Safe {
+	extra := max(g.plan.clients(), livenessClients) + 1
+	if isUngatedCell || extra > mostClients(&g.plan.Request) || g.known().Result.Verdict != checker.Safe {
 		return nil
 	}
 	s.MaxStates = exposure.ExtraClientStates
 	return g.searchLivenessWith(ctx, extra, s, report.BestEffort)
 }
 
-// searchLiveness searches two and three clients, until one of those gets stuck or is undecided.
+// searchLiveness searches two and three clients, as far as the model has those sizes.
 func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, need report.Need) error {
 	for n := 2; n <= min(livenessClients, mostClients(&g.plan.Request)); n++ {
-		if n == g.plan.clients() || g.unrefutedLiveness() == nil {
+		if n == g.plan.clients() || g.livenessGoals() == nil {
 			continue
 		}
 		if err := g.searchLivenessWith(ctx, n, s, need); err != nil {
@@ -94,7 +93,7 @@ func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, n
 // searchLivenessWith decides with n clients whether the lock can get stuck. Unless the search is
 // required, it may give up at its limit on states.
 func (g *generalization) searchLivenessWith(ctx context.Context, n int, s searchSettings, need report.Need) (err error) {
-	goals := g.unrefutedLiveness()
+	goals := g.livenessGoals()
 	decides := func(res *checker.Result) bool {
 		isUndecided := func(name string) bool { return probe.Of(g.plan.Model, res).Decision(name) == checker.Undecided }
 		return res != nil && !slices.ContainsFunc(goals, isUndecided)
@@ -114,6 +113,7 @@ func (g *generalization) searchLivenessWith(ctx context.Context, n int, s search
 		g.showStuck(res, n)
 	case decides(res):
 		g.proof.LivenessClients = max(g.proof.LivenessClients, n)
+		g.searched = max(g.searched, n)
 	case need == report.BestEffort && tooLarge(res):
 	default:
 		g.doubtLiveness(cmp.Or(res.Limit, report.Undecided("the search with more clients did not finish")))

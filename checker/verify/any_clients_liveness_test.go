@@ -43,7 +43,8 @@ func TestMoreClientsFindWhatGetsStuck(t *testing.T) {
 		{"three get stuck", jamming(2, 3), asItIs, "unsafe, violated with 3"},
 		{"two get stuck, and the default is one", jamming(1, 2), asItIs, "unsafe, violated with 2"},
 		{"one more than the default", jamming(3, 4), asItIs, "unsafe, violated with 4"},
-		{"only more than were searched", jamming(2, 4), asItIs, "safe, holds with 3"},
+		{"one more than three", jamming(2, 4), asItIs, "unsafe, violated with 4"},
+		{"only more than were searched", jamming(2, 5), asItIs, "safe, holds with 4"},
 		{"a requested deadlock", onlyDeadlock(jamming(2, 3)), deadlock, "unsafe, violated with 3"},
 		{"nothing relies on it", jamming(2, 3) + violated, asItIs, "unsafe, holds with 2"},
 		{"a baseline relies on it", jamming(2, 3) + violated, gated, "unsafe, violated with 3"},
@@ -87,7 +88,8 @@ func TestOnlyAnUngatedCellMayGiveUpOnThreeClients(t *testing.T) {
 		want        string
 	}{
 		{"the user's limit", manyStates, verify.Limits{MaxStates: 10_000}, "incomplete 2"},
-		{"the user's limit in a table", manyStates, verify.Limits{InTable: true, MaxStates: 10_000, TableStates: 10_000}, "incomplete 2"},
+		{"the user's limit in a table", manyStates, verify.Limits{InTable: true, MaxStates: 10_000, TableStates: 10_000}, "safe 2"},
+		{"the user's limit in a gate", manyStates, verify.Limits{InTable: true, MaxStates: 10_000, TableStates: 10_000, GatesLiveness: true}, "incomplete 2"},
 		{"a small cell", manyStates, verify.Limits{InTable: true}, "safe 3"},
 		{"a large cell", tooLargeForCell, verify.Limits{InTable: true}, "safe 2"},
 		{"a large cell of a gate", tooLargeForCell, verify.Limits{InTable: true, GatesLiveness: true}, "safe 3"},

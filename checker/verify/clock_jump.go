@@ -2,36 +2,14 @@ package verify
 
 import (
 	"context"
-	"fmt"
 	"math/big"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/limits"
 	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/murphi"
 )
-
-// protectStandingSkew refuses a --clock-jump that would set a skew which the model has without any jump.
-// That would check another lock than the user's.
-func (p *Plan) protectStandingSkew() error {
-	if p.Request.ClockJump == "" || p.Target.FlagOf("max-jump") != "" {
-		return nil
-	}
-	config := p.config()
-	skew, declared := config.Duration("max-skew")
-	if !declared || !config.Sizes(skew.Flag, subject.ClockJump) {
-		return nil
-	}
-	rule := relevance.TimedWithout(config, skew, subject.ClockJump)
-	if rule == nil {
-		return nil
-	}
-	return &RequestError{subject.ClockJump, p.Request.ClockJump, fmt.Errorf(
-		"--clock-jump: %s has no duration with the role max-jump, and --%s is a standing skew, which rule %q uses without a jump",
-		p.Target.Name, skew.Flag, rule.Name)}
-}
 
 // jumpIsHarmless reports whether a SAFE has no clock jump only because that is too small. A model takes
 // the step only once the jump would end a lease, so such a check has tested it. A larger jump tells

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/specs"
 )
 
 // In this model a job of 6s is safe unless the skew and the jump together shorten the lease by 4s.
@@ -42,8 +43,36 @@ func TestClockJumpKeepsAStandingSkew(t *testing.T) {
 
 	onlySkew := strings.NewReplacer(" - MAX_JUMP", "", `--! duration MAX_JUMP 1h "the jump"`, "").Replace(skewedLease)
 	_, err := verify.FromText("m.murphi", onlySkew).Plan(verify.NewRequest(verify.ClockJump(time.Second)))
-	if !errors.As(err, new(*verify.RequestError)) || !strings.Contains(err.Error(), "standing skew") {
+	if !errors.As(err, new(*verify.RequestError)) || !strings.Contains(err.Error(), "role max-jump") {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestClockJumpSetsOnlyASkewThatItCauses(t *testing.T) {
+	const plainExpiry = "rule \"Expire\" --! delay"
+	underAnotherFault := strings.NewReplacer(plainExpiry, "rule \"Expire\" --! fault partition delay", " - MAX_SKEW - MAX_JUMP", " - MAX_JUMP")
+	onlyWithTheJump := strings.NewReplacer("[TTL - MAX_SKEW, inf)", "[TTL, inf)")
+	afterAJump := strings.NewReplacer("inf)\n\t  phase = working ==> lost := true; end;\n\trule \"Jump\"", "inf)\n lost ==> phase := done; end;\nrule \"Jump\"", " - MAX_SKEW - MAX_JUMP", " - MAX_JUMP")
+	for edit, want := range map[*strings.Replacer]string{underAnotherFault: "3s", onlyWithTheJump: "3s", afterAJump: "1s"} {
+		model := edit.Replace(skewedLease)
+		p, err := verify.FromText("m.murphi", model).Plan(verify.NewRequest(verify.ClockJump(time.Second)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, d := range p.Settings.Durations {
+			if d.Flag == "max-skew" && d.Text != want {
+				t.Errorf("the skew is %s, want %s:\n%s", d.Text, want, model)
+			}
+		}
+	}
+
+	// A copy of a library lock must mean what the original does.
+	for _, file := range []string{"cron-lock", "row-lease", "k8s-lease", "lock-file"} {
+		for _, d := range verify.FromFS(specs.Files(), file+".murphi").Peek().Head.Durations {
+			if d.Standing {
+				t.Errorf("%s has the standing skew %s", file, d.Name)
+			}
+		}
 	}
 }
 

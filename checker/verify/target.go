@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing/fstest"
 
+	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -128,6 +129,7 @@ func (t *Target) Peek() *murphi.Model {
 			t.err = t.modelError(m, diags)
 		} else if t.Entry == nil {
 			t.described, t.err = t.describeUsersModel(m)
+			relevance.MarkStandingSkew(m) // the library has none
 		}
 	})
 	return t.parsed

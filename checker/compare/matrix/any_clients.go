@@ -87,25 +87,30 @@ func (t *Table) noteProofs() {
 			if c.proof().Views == 0 {
 				continue
 			}
-			proved = append(proved, r.Name())
+			if c.Verdict == words.Safe {
+				proved = append(proved, r.Name())
+			}
 			if c.proof().Model != "" {
 				restated = append(restated, r.Name())
 			}
 		}
 	}
-	if proved == nil {
-		return
+	if proved != nil {
+		t.Notes = append(t.Notes, t.whatIsProved(proved))
 	}
+	if restated != nil {
+		t.Notes = append(t.Notes, "The proofs for "+phrase.And(slices.Compact(restated))+" rest on a restated model, which is tested, not proved.")
+	}
+}
 
+// whatIsProved returns the note on the SAFE cells that have a proof, given the name of each one's row.
+func (t *Table) whatIsProved(proved []string) string {
 	note := "SAFE is proved for any number of clients"
 	isSearched := func(c *cell) bool { return c.Verdict == words.Safe && c.proof().Views == 0 }
 	if slices.ContainsFunc(t.rows, func(r *row) bool { return slices.ContainsFunc(r.cells, isSearched) }) {
 		note = strings.Join(slices.Compact(proved), ", ") + ": " + note
 	}
-	t.Notes = append(t.Notes, note+t.livenessSizes()+".")
-	if restated != nil {
-		t.Notes = append(t.Notes, "The proofs for "+phrase.And(slices.Compact(restated))+" rest on a restated model, which is tested, not proved.")
-	}
+	return note + t.livenessSizes() + "."
 }
 
 // livenessSizes continues the note on proofs with the numbers of clients for which the SAFE cells cannot get stuck.

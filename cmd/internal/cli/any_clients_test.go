@@ -114,16 +114,16 @@ func TestMoreClientsNeverWeakenAGate(t *testing.T) {
 			}
 			failures++
 			for _, clients := range []string{"20", "any"} {
-				if run(clients) == cli.ExitOK {
+				if status := run(clients); status != cli.ExitUnsafe && status != cli.ExitIncomplete {
 					text, _ := os.ReadFile(model)
-					t.Errorf("%s%s fails with 3 clients and passes with %s:\n%s", command, flags, clients, text)
+					t.Errorf("%s%s fails with 3 clients and exits %d with %s:\n%s", command, flags, status, clients, text)
 				}
 			}
 		}
 	}
 	t.Logf("%d commands on %d models fail with three clients", failures, len(models))
-	if failures < 2 {
-		t.Error("nothing was compared")
+	if failures < 2+seeds/4 { // two are those of the first model
+		t.Error("too few edits fail")
 	}
 }
 

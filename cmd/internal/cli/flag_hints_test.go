@@ -36,6 +36,7 @@ rule "Flood" --! fault flood
 		"check redlock --ntp-step 1s":     "did you mean --clock-jump 1s?",
 		"check redlock --clock-skew=1s":   "did you mean --clock-jump 1s?",
 		"check redlock --ntp":             "use --faults clock-jump",
+		"check redis --latency 50ms":      "did you mean --travel?",
 		"check redis --gc 40s":            "did you mean --pause 40s?",
 		"check ttl-fencing --processes 3": "did you mean --clients?",
 		"check redlock --instances 3":     "did you mean --nodes?",

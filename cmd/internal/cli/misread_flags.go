@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 )
@@ -14,7 +15,7 @@ func (a *app) warnOfMisreadFlags(cmd *cobra.Command, args []string) {
 	if ownFlag(cmd, "quiet") == "true" {
 		return
 	}
-	for _, warning := range []string{workersWarning(cmd, args), outputWarning(cmd)} {
+	for _, warning := range []string{a.workersWarning(cmd, args), outputWarning(cmd)} {
 		if warning != "" {
 			a.warn(warning)
 		}
@@ -31,13 +32,14 @@ func ownFlag(cmd *cobra.Command, name string) string {
 }
 
 // workersWarning is for a user whose own workers compete for the lock. Two clients are checked anyway.
-func workersWarning(cmd *cobra.Command, args []string) string {
+func (a *app) workersWarning(cmd *cobra.Command, args []string) string {
 	const usualClients = 2
 	workers, _ := strconv.Atoi(ownFlag(cmd, "workers"))
 	clients := cmd.Flag("clients") // a table has the flag only if it is given
 	lacksClients := cmd.Name() == "compare" && !slices.ContainsFunc(args, isSuite)
 	if clients != nil {
-		lacksClients = !clients.Changed && !clients.Hidden
+		isPlainMurphi := clients.Hidden && a.target != nil && !a.target.Peek().Annotated()
+		lacksClients = !clients.Changed && !isPlainMurphi && ownFlag(cmd, "prove") != "true" && cmd.Name() != "prove"
 	}
 	if workers <= usualClients || !lacksClients {
 		return ""
@@ -48,8 +50,8 @@ func workersWarning(cmd *cobra.Command, args []string) string {
 // outputWarning is for a user who takes -o for the format, as in kubectl.
 func outputWarning(cmd *cobra.Command) string {
 	name, format := ownFlag(cmd, "output"), cmd.Flag("format")
-	if format == nil || format.Changed || !slices.Contains(format.Annotations[listedValues], name) {
+	if format == nil || format.Changed || !slices.Contains(format.Annotations[listedValues], strings.ToLower(name)) {
 		return ""
 	}
-	return fmt.Sprintf("-o %s names a file, not a format; for that format, give --format %[1]s", name)
+	return fmt.Sprintf("-o %s names a file, not a format; for that format, give --format %s", name, strings.ToLower(name))
 }

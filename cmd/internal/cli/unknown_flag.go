@@ -58,8 +58,9 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return cmp.Or(a.sizedFaultHint(cmd, name, kind), faultHint(kind))
 	}
 
-	if flag := flagWithValue(cmd, name); flag != "" {
-		return didYouMean("--" + flag + " " + name)
+	value := strings.Replace(name, "markdown", "md", 1)
+	if flag := flagWithValue(cmd, value); flag != "" {
+		return didYouMean("--" + flag + " " + value)
 	}
 	if strings.HasPrefix(name, "fail") && cmd.Flag("expect") != nil && words.Hint(name) == "" {
 		return "to fail on a violation, give --expect safe"
@@ -94,6 +95,9 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		if hint := renewalHint(cmd, a.target); hint != "" {
 			return hint
 		}
+	}
+	if name == "latency" && slices.Contains(flags, "travel") { // of every message, whereas --delay is one late message
+		return didYouMean("--travel")
 	}
 	if hint := listing.FaultHint(name); hint != "" && faults != nil && !isTypo(name, flags) {
 		fault, _ := words.FaultMeant(name)

@@ -18,7 +18,6 @@ var equivalentTerms = [][]string{
 	{"renewal", "renew", "extend", "refresh"},
 	{"clients", "processes", "contenders"},
 	{"nodes", "instances", "masters"},
-	{"md", "markdown"},
 }
 
 // equivalents returns a query, followed by the other terms for the same thing.

@@ -9,14 +9,18 @@ import (
 
 // A group would silently stop helping if the models renamed their flag or value.
 func TestEveryGroupOfTermsNamesASetting(t *testing.T) {
-	target, err := verify.Library("ttl")
-	if err != nil {
-		t.Fatal(err)
+	var settings []setting
+	for _, name := range []string{"ttl", "redlock"} {
+		target, err := verify.Library(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		settings = append(settings, settingsOf(target)...)
 	}
 	for _, group := range equivalentTerms {
 		inGroup := func(s setting) bool { return slices.Contains(group, s.flag) || slices.Contains(group, s.value) }
-		if !slices.ContainsFunc(settingsOf(target), inGroup) {
-			t.Errorf("ttl has no flag or value among %q", group)
+		if !slices.ContainsFunc(settings, inGroup) {
+			t.Errorf("no core lock has a flag or value among %q", group)
 		}
 	}
 }

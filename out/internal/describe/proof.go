@@ -24,6 +24,9 @@ func proofClaim(res *checker.Result) []string {
 	if res.Verdict == checker.Safe {
 		return nonEmpty(fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), AllHold(res), Counts(res)), restated)
 	}
+	if lacksOnlyLiveness(res) {
+		return nonEmpty("The search with more clients did not finish: "+report.LimitText(res.Limit)+".", restated)
+	}
 	searched := "Nothing is claimed."
 	switch {
 	case p.Clients == 0:
@@ -33,6 +36,11 @@ func proofClaim(res *checker.Result) []string {
 		searched = fmt.Sprintf("There is no violation with up to %s%s.", prose.Plural(p.Clients, "client"), clientType(p))
 	}
 	return nonEmpty("Not proved: "+report.LimitText(res.Limit)+".", restated, searched)
+}
+
+// lacksOnlyLiveness reports whether a result is INCOMPLETE although its proof has succeeded.
+func lacksOnlyLiveness(res *checker.Result) bool {
+	return res.Verdict == checker.Incomplete && followsCheck(res) && res.Proof.Views > 0 && !res.AwaitsProof()
 }
 
 // followsCheck reports whether a proof was to extend a check with the default number of clients.

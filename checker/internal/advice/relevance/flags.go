@@ -330,18 +330,6 @@ func leadingAlternatives(all []change) []change {
 	return all[:n]
 }
 
-// TimedWithout returns a rule whose delay depends on a duration, and which may fire without a kind of
-// fault. It returns nil if there is none.
-func TimedWithout(p *subject.Config, d murphi.DurationSetting, kind string) *murphi.Rule {
-	without := scenario(p, true)
-	delete(without.Faults, kind)
-	live := without.LiveRules()
-	if i := slices.IndexFunc(live, delayUses(p, d)); i >= 0 {
-		return live[i]
-	}
-	return nil
-}
-
 // SizeFlag returns the one of [subject.SizeFlags] that a timed check uses, or "".
 func SizeFlag(p *subject.Config, kind string) string {
 	for _, flag := range subject.SizeFlags(p.Model, kind) {

@@ -84,6 +84,17 @@ func TestPassNamesWhatGotNoFault(t *testing.T) {
 	}
 }
 
+func TestJSONListsTheSchedulesNotReached(t *testing.T) {
+	r := sample(explore.NotFound)
+	missed, _ := explore.ParseSchedule("hold.2:pause")
+	r.NotReached = []explore.Schedule{missed}
+	var b strings.Builder
+	err := JSON(&b, r)
+	if want := `"not_reached":["hold.2:pause"]`; err != nil || !strings.Contains(strings.Join(strings.Fields(b.String()), ""), want) {
+		t.Errorf("%v, want %s in:\n%s", err, want, &b)
+	}
+}
+
 func TestTraceIsPrintedOnce(t *testing.T) {
 	r := sample(explore.Violated)
 	longer := *r.Findings[0].Violation
