@@ -304,7 +304,7 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 		if err != nil {
 			continue
 		}
-		res, err := q.search(ctx, within(l))
+		res, err := q.search(ctx, searchSettings{Limits: l, task: cmp.Or(in.plan.label, "--timing bounded --faults "+faults)})
 		if err != nil {
 			continue
 		}
