@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 )
@@ -94,4 +95,21 @@ func (p *Plan) exceedsDefault(flag string) bool {
 	value, valueErr := strconv.Atoi(p.Settings.Params[flag])
 	standard, standardErr := strconv.Atoi(p.config().Defaults[flag])
 	return valueErr == nil && standardErr == nil && value > standard
+}
+
+// singleFaults returns each of the plan's faults, or nil if it has only one. A pause comes first,
+// because every deployment has those.
+func (p *Plan) singleFaults() (all []string) {
+	if len(p.Settings.Faults) < 2 {
+		return nil
+	}
+	byProminence := func(a, b murphi.FaultBudget) int { return words.CompareProminence(a.Kind, b.Kind) }
+	for _, f := range slices.SortedStableFunc(slices.Values(p.Settings.Faults), byProminence) {
+		if f.Kind == "pause" {
+			all = slices.Insert(all, 0, f.String())
+		} else {
+			all = append(all, f.String())
+		}
+	}
+	return all
 }

@@ -10,13 +10,11 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 )
 
@@ -71,22 +69,6 @@ func (p *Plan) exactCommand(n int) string {
 		p.overrideParams(&req, map[string]string{flag: strconv.Itoa(n)})
 	}
 	return p.commandFor(req)
-}
-
-// adviceSize returns the check on which to search for the advice of a report, and the flags that set
-// it apart from the request.
-func adviceSize(ctx context.Context, check subject.Check, r *report.Report) (subject.Check, string) {
-	if !answersAnyClients(r.Result) || planOf(check).clients() >= r.Result.Proof.Default {
-		return advice.Smallest(ctx, check, r.Violation())
-	}
-
-	// The run may have one client, but a fix must work among rivals.
-	size := map[string]string{planOf(check).Target.clientsFlag(): strconv.Itoa(r.Result.Proof.Default)}
-	usual, err := check.With(subject.Change{Params: size})
-	if err != nil {
-		return check, ""
-	}
-	return usual, phrase.Flags(size)
 }
 
 // noteAdviceSize says that the advice in e, which may be nil, was found with p's number of clients

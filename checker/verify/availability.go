@@ -12,7 +12,6 @@ import (
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
-	"lockcheck/specs"
 )
 
 // Outage requires that the holder keeps the lock through an outage of the store of length d.
@@ -55,34 +54,6 @@ func (p *Plan) PlanOf(r *report.Report) *Plan {
 // hasModelOf reports whether r shows the plan's model. A report about an outage or a failover time
 // shows a model of the client's renewal or retry loop instead.
 func (p *Plan) hasModelOf(r *report.Report) bool { return r.Model.SHA256 == p.checksum() }
-
-// downtime returns [report.Report.Downtime] if a step of the counterexample makes the lock's store
-// unavailable, and otherwise nil. violation may be nil.
-func (p *Plan) downtime(violation *checker.PropertyResult) *report.Downtime {
-	if violation == nil {
-		return nil
-	}
-	for _, step := range violation.Trace.Instances {
-		if step.Rule < len(p.Model.Rules) && p.Model.Rules[step.Rule].HasRole("downtime") {
-			return &report.Downtime{Product: p.productWithOutageModel()}
-		}
-	}
-	return nil
-}
-
-// productWithOutageModel returns a product for which --outage says how much downtime this lock
-// survives: the plan's own, or else one with the same spec and backend. It returns "" if there is none.
-func (p *Plan) productWithOutageModel() string {
-	own := p.Target.entry()
-	others, _ := specs.Entries() // an invalid catalogue has no product to name
-	for _, entry := range append([]specs.Entry{own}, others...) {
-		sameLock := entry.Spec == own.Spec && entry.Backend == own.Backend
-		if sameLock && availability.HasLoops(entry.Name) {
-			return entry.Name
-		}
-	}
-	return ""
-}
 
 // applyRequirements turns a request with Outage or MaxFailover into its check of safety. A request
 // such as "k8s --outage 60s" asks nothing about safety. It implies a check of its durations without

@@ -8,62 +8,13 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/model/murphi"
-	"lockcheck/specs"
 )
 
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
 // away for a whole lease. This file gathers the evidence on that, for [report.Decide].
-
-// givesDurations reports whether an untimed request sets durations that a timed check could use. Its
-// SAFE must then hold with those durations too.
-func (p *Plan) givesDurations() bool {
-	req := &p.Request
-	given := func(d murphi.DurationSetting) bool { return req.Params[d.Flag] != "" }
-	return !req.Timed && !req.Fair && slices.ContainsFunc(p.Settings.Durations, given)
-}
-
-// durationNeed says how far the plan's verdict depends on durations that its own search ignores.
-func (p *Plan) durationNeed() report.Need {
-	switch {
-	case p.Request.Cover != "":
-		return report.NotNeeded
-	case p.givesDurations():
-		return report.Required
-	case p.Target.IgnoresOwnTimers(&p.Request) && !p.restrictedUntimed():
-		return report.BestEffort
-	}
-	return report.NotNeeded
-}
-
-// restrictedUntimed reports whether the model declares that its untimed check assumes what its
-// durations need not ensure. Its default durations then only add a caveat, and cannot overturn a
-// SAFE.
-func (p *Plan) restrictedUntimed() bool {
-	restrictions := p.config().Restrictions(p.Settings.Params)
-	return slices.ContainsFunc(restrictions, func(r specs.Restriction) bool { return r.Untimed })
-}
-
-// Coverage says for which durations the properties that hold in the plan's untimed check hold too.
-// r is the report of that check, or nil to ask before the search.
-func (p *Plan) Coverage(r *report.Report) report.Coverage { return caveat.Coverage(p.config(), r) }
-
-// ForAllDurations returns an untimed plan whose properties, if they hold, also hold for p with any
-// durations. It returns nil if there is none.
-func (p *Plan) ForAllDurations() *Plan {
-	change := caveat.WorstTiming(p.config())
-	change.Advisory = p.advisory
-	q, err := p.with(change)
-	if err != nil || q.Coverage(nil) != report.AllDurations {
-		return nil
-	}
-	return q
-}
 
 // An inquiry runs the searches that a result of its plan still needs.
 type inquiry struct {
@@ -160,15 +111,6 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 func (in *inquiry) timedSettings(l Limits) searchSettings {
 	task := cmp.Or(in.plan.label, "--timing bounded")
 	return searchSettings{Limits: l, task: task, noTraces: in.settings.noTraces, awaited: in.awaited()}
-}
-
-// timedForInquiry returns the plan with its durations. The probes of several faults share one timed
-// program, unless they name properties, of which [Plan.timedPlan] may have to drop some.
-func (p *Plan) timedForInquiry() (*Plan, error) {
-	if p.probe && p.varies && len(p.Request.Properties) == 0 {
-		return p.with(subject.Change{Timed: true, Safety: true, Probe: true})
-	}
-	return p.timedPlan(p.Request)
 }
 
 // awaited returns the properties that the timed search must decide even after another violation.
@@ -317,24 +259,4 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 		}
 	}
 	return false
-}
-
-// searcher returns the plan that found a result of [Plan.Check]: p, or p with plain tokens, with its
-// durations or with an exact number of clients.
-func (p *Plan) searcher(res *checker.Result) *Plan {
-	p = p.exactPlan(res)
-	if res != nil && len(res.PlainTypes) > len(p.Target.plainTypes) {
-		if plain, err := p.withPlain(res.PlainTypes...); err == nil {
-			plain.Target.tokenPlace = res.PlainCause
-			return plain
-		}
-	}
-	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {
-		return p
-	}
-	timed, err := p.timedPlan(p.Request)
-	if err != nil {
-		return p
-	}
-	return timed
 }

@@ -3,19 +3,12 @@ package verify
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/search/crosscheck"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
-	"lockcheck/checker/request"
-	"lockcheck/model"
-	"lockcheck/model/murphi"
-	"lockcheck/model/vm"
 )
 
 // harmStates is the default of [Limits.HarmStates].
@@ -63,102 +56,4 @@ func (p *Plan) stoppedBeforeDataLoss(own *checker.Result, s searchSettings) bool
 	}
 	// Otherwise the proof would have to be confirmed by a timed search, which has no budget.
 	return p.durationNeed() != report.Required || p.Coverage(nil) == report.AllDurations
-}
-
-// proveOrSearch is [Plan.search] for a caller that needs only the decisions.
-func (p *Plan) proveOrSearch(ctx context.Context, s searchSettings) (*checker.Result, error) {
-	isGoal := func(r *murphi.Rule) bool { return r.Prop == murphi.Liveness && slices.Contains(p.Properties, r.Title) }
-	onlyInvariants := p.Deadlock == checker.DeadlockOff && !slices.ContainsFunc(p.Model.Properties, isGoal)
-	if !onlyInvariants || !p.mayForgetStalls(s) {
-		return p.search(ctx, s)
-	}
-
-	found, err := p.searchWithoutStalls(ctx, p.Properties, s)
-	if probe.Bug(err) != nil {
-		return nil, err
-	}
-	if found == nil || found.Verdict != checker.Safe {
-		return p.search(ctx, s)
-	}
-	found.Covers, found.Rules = nil, nil
-	return found, nil
-}
-
-// mayForgetStalls reports whether a search is of a kind that may be sliced, and has no limit on its depth.
-func (p *Plan) mayForgetStalls(s searchSettings) bool {
-	needsWholeStates := p.Request.Timed || p.Request.Prove || s.RunDir != "" || s.cluster != nil || p.Deadlock == checker.DeadlockStuttering
-	provesNothing := p.Target.plainTypes != nil
-	return !needsWholeStates && !provesNothing && s.MaxDepth == nil && p.options(s).SliceAfter > 0
-}
-
-// searchWithoutStalls returns nil if the model has no stalls that it can forget.
-func (p *Plan) searchWithoutStalls(ctx context.Context, invariants []string, s searchSettings) (*checker.Result, error) {
-	if p.System == nil {
-		p = new(*p) // the shared program would slow down its exact search
-		p.useSharedProgram()
-	}
-	whole, isCompiled := p.System.(*vm.Program)
-	if !isCompiled || p.compiled == nil {
-		return nil, nil
-	}
-	coarse := whole.ForgetStalls(invariants)
-	if coarse == nil {
-		return nil, nil
-	}
-
-	res, err := p.searchCoarse(ctx, coarse, invariants, s)
-	if err != nil {
-		return nil, err
-	}
-	if res.Verdict != checker.Safe || p.advisory {
-		return res, nil
-	}
-
-	const minSampled, maxSampled = 300, 5000
-	switch err := crosscheck.Simulates(coarse, whole, invariants, int(min(minSampled+res.States/1000, maxSampled))); {
-	case errors.Is(err, crosscheck.ErrInvalidModel): // the exact search reports it
-		return nil, nil
-	case err != nil:
-		return nil, &checker.InternalError{Model: p.Target.Name, Reason: err.Error()}
-	}
-	return res, p.crossCheck(res.Transitions)
-}
-
-// searchCoarse searches a program without stalls. That program is the same under a pause, a delay or
-// a partition, so such plans share a proof.
-func (p *Plan) searchCoarse(ctx context.Context, coarse *vm.Program, invariants []string, s searchSettings) (*checker.Result, error) {
-	key := fmt.Sprintf("%q %d %v", invariants, s.MaxStates, coarse.Rules())
-	if proof, ok := p.compiled.proofs.Load(key); ok {
-		return new(proof.(checker.Result)), nil
-	}
-
-	limits := Limits{MaxStates: s.MaxStates, First: true, Workers: s.Workers, Memory: s.Memory, InMemory: s.InMemory}
-	opt := engineLimits(limits)
-	opt.NoTraces = true
-	opt.Progress = p.options(searchSettings{task: "lost data"}).Progress
-	system := &widening{Program: coarse}
-	res, err := searchSystem(request.BeginSearch(ctx), system, opt, limits, "")
-	if err != nil {
-		return nil, err
-	}
-	if res.Limit != nil && res.Limit.Kind == checker.LimitTime && s.Timeout > 0 {
-		res.Limit.Value = s.Timeout.String()
-	}
-	if res.Verdict == checker.Safe && !system.widened {
-		p.compiled.proofs.Store(key, *res)
-	}
-	return res, nil
-}
-
-// widening records that a search has needed room for more tokens. The wider program is compiled for
-// the faults of one plan, so its proof says nothing about the others.
-type widening struct {
-	*vm.Program
-	widened bool
-}
-
-// WithRoom implements [model.Roomier].
-func (w *widening) WithRoom() model.System {
-	w.widened = true
-	return w.Program.WithRoom()
 }

@@ -18,18 +18,6 @@ import (
 
 // This file gives pictures what a trace alone does not say.
 
-// storageRoles returns, by role, the numbers of the rules that send, deliver, accept or reject a write,
-// or serve a read. Pictures follow the data through a trace by them.
-func (p *Plan) storageRoles() map[string][]int {
-	numbers := map[string][]int{}
-	for _, role := range []string{"write", "deliver", "accept", "reject", "read"} {
-		for _, rule := range roles.Rules(p.Model, role) {
-			numbers[role] = append(numbers[role], rule.Index)
-		}
-	}
-	return numbers
-}
-
 // offerTimers sets r.Timers if a trace of r can be drawn on a time axis. A suite keeps many
 // reports whose traces have no steps, and those must not keep their models alive.
 func (p *Plan) offerTimers(r *report.Report, t *checker.Trace) {

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
-	"lockcheck/model/murphi"
 )
 
 // With many faults, a search may stop at a lesser harm long before it reaches the data loss that
@@ -96,23 +95,6 @@ func (p *Plan) triesSingleFaults(own *checker.Result) bool {
 		return tooLarge(own)
 	}
 	return own.Verdict == checker.Unsafe && (tooLarge(own) || own.Limit.Kind == checker.LimitBudget)
-}
-
-// singleFaults returns each of the plan's faults, or nil if it has only one. A pause comes first,
-// because every deployment has those.
-func (p *Plan) singleFaults() (all []string) {
-	if len(p.Settings.Faults) < 2 {
-		return nil
-	}
-	byProminence := func(a, b murphi.FaultBudget) int { return words.CompareProminence(a.Kind, b.Kind) }
-	for _, f := range slices.SortedStableFunc(slices.Values(p.Settings.Faults), byProminence) {
-		if f.Kind == "pause" {
-			all = slices.Insert(all, 0, f.String())
-		} else {
-			all = append(all, f.String())
-		}
-	}
-	return all
 }
 
 // replayed returns own with a data loss that was found under one fault. It returns nil if there is
