@@ -114,7 +114,7 @@ func (g *generalization) searchLivenessWith(ctx context.Context, n int, s search
 	case decides(res):
 		g.proof.LivenessClients = max(g.proof.LivenessClients, n)
 		g.searched = max(g.searched, n)
-	case need == report.BestEffort && tooLarge(res):
+	case need == report.BestEffort && probe.TooLarge(res):
 	default:
 		g.doubtLiveness(cmp.Or(res.Limit, report.Undecided("the search with more clients did not finish")))
 	}

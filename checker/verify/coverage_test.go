@@ -54,7 +54,7 @@ func fires(t *testing.T, target *Target, kind string, params map[string]string) 
 		t.Fatal(err)
 	}
 	for states := int64(100); len(p.Settings.Faults) > 0; states *= 10 {
-		res, err := p.search(t.Context(), within(Limits{MaxStates: states, Workers: 1}))
+		res, err := p.search(within(Limits{MaxStates: states, Workers: 1})).Run(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

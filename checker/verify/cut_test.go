@@ -70,7 +70,7 @@ func TestUsersLimitLeavesTheDurationsUndecided(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	own, err := p.search(t.Context(), within(Limits{}))
+	own, err := p.search(within(Limits{})).Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

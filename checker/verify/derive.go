@@ -245,14 +245,14 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 // model, an untimed result is also held to the request's durations.
 func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
 	s := searchSettings{Limits: r.limitsFor(effort), noTraces: effort.NoTraces, sliced: effort.Sliced, until: effort.Until}
-	search := r.search
+	run := r.search(s).Run
 	if effort.ForgetStalls {
-		search = r.proveOrSearch
+		run = r.search(s).proveOrRun
 	}
-	res, err := search(ctx, s)
+	res, err := run(ctx)
 	if seeksHarm := r.advisory || r.probe; seeksHarm {
 		if plain := r.plainAfter(err); plain != nil {
-			return plain.search(ctx, s)
+			return plain.search(s).Run(ctx)
 		}
 	}
 	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
@@ -319,7 +319,7 @@ func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 		return nil, r.Target.tokenError
 	}
 	req := &r.Request
-	options := r.options(within(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers}))
+	options := r.search(within(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers})).options()
 	options.Progress = progress
 	options.Strict = false
 	if r.graph == nil {

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 )
 
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
@@ -102,8 +103,8 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 
 	timed.advisory = in.settings.noTraces // a search for advice skips the cross-check of the timed program
 	in.timed = timed
-	err = in.addTimed(timed.search(ctx, in.timedSettings(quickLimits(in.settings.Limits))))
-	in.exceedsQuick = tooLarge(in.last().Result)
+	err = in.addTimed(timed.search(in.timedSettings(quickLimits(in.settings.Limits))).Run(ctx))
+	in.exceedsQuick = probe.TooLarge(in.last().Result)
 	return err
 }
 
@@ -129,15 +130,9 @@ func (in *inquiry) awaited() (names []string) {
 
 // quickLimits lowers limits to those of a small timed search.
 func quickLimits(l Limits) Limits {
-	l.MaxStates = min(cmp.Or(l.MaxStates, quickZones), quickZones)
+	l.MaxStates = min(cmp.Or(l.MaxStates, request.QuickZones), request.QuickZones)
 	l.Strict = false
 	return l
-}
-
-// tooLarge reports whether a search stopped at its limit on states or zones, so that a larger or a
-// simpler one may still decide.
-func tooLarge(res *checker.Result) bool {
-	return res.Limit != nil && res.Limit.Kind == checker.LimitStates
 }
 
 // searchWorstTiming is [inquiry.searchWorstTimingUpTo] with only the user's limits.
@@ -154,7 +149,7 @@ func (in *inquiry) tryWorstTiming(ctx context.Context) error {
 
 // retryWorstTiming is [inquiry.searchWorstTimingUpTo] the largest size that advice can afford.
 func (in *inquiry) retryWorstTiming(ctx context.Context) error {
-	return in.searchWorstTimingUpTo(ctx, 2*quickStates)
+	return in.searchWorstTimingUpTo(ctx, 2*request.QuickStates)
 }
 
 // searchWorstTimingUpTo tries to show that no durations break the lock, by an untimed search with
@@ -178,13 +173,13 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 	s.Quick, s.Selected = false, false
 	s.noTraces = true
 	s.sliced = s.sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
-	res, err := q.search(ctx, s)
+	res, err := q.search(s).Run(ctx)
 	if err != nil {
 		return probe.Bug(err)
 	}
 
 	interrupted := !report.Reproducible(res)
-	if anyHolds(res.Properties) || interrupted {
+	if probe.AnyHolds(res.Properties) || interrupted {
 		in.add(res, report.MoreRuns)
 	}
 	return nil
@@ -192,7 +187,7 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 
 // searchFully repeats a quick search that was too small, with only the user's limits.
 func (in *inquiry) searchFully(ctx context.Context) error {
-	reachedUsersLimit := in.settings.MaxStates > 0 && in.settings.MaxStates < quickZones
+	reachedUsersLimit := in.settings.MaxStates > 0 && in.settings.MaxStates < request.QuickZones
 	if !in.exceedsQuick || reachedUsersLimit {
 		return nil
 	}
@@ -200,7 +195,7 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 	// A model's own defaults are worth a long search only if it has a violation to stop at, or if
 	// the user has said how long it may be.
 	optional := in.Durations == report.BestEffort && !in.suspectsDefaults(ctx)
-	if optional && in.plan.asked.MaxStates <= quickZones {
+	if optional && in.plan.asked.MaxStates <= request.QuickZones {
 		in.giveUp()
 		return nil
 	}
@@ -208,7 +203,7 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 	l := in.settings.Limits
 	l.Quick = true
 	l.Headline = in.MustHold == nil // those must be decided even after the most severe violation
-	err := in.addTimed(in.timed.search(ctx, in.timedSettings(l)))
+	err := in.addTimed(in.timed.search(in.timedSettings(l)).Run(ctx))
 	if optional {
 		in.giveUp()
 	}
@@ -231,7 +226,7 @@ func (in *inquiry) excuseDefaults(ctx context.Context) error {
 // giveUp marks the last search as given up if it ran out of states, so that [report.Decide] leaves a
 // model's default durations untested instead of answering INCOMPLETE.
 func (in *inquiry) giveUp() {
-	if tooLarge(in.last().Result) {
+	if probe.TooLarge(in.last().Result) {
 		in.last().GaveUp = true
 	}
 }
@@ -246,7 +241,7 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 		if err != nil {
 			continue
 		}
-		res, err := q.search(ctx, searchSettings{Limits: l, task: cmp.Or(in.plan.label, "--timing bounded --faults "+faults)})
+		res, err := q.search(searchSettings{Limits: l, task: cmp.Or(in.plan.label, "--timing bounded --faults "+faults)}).Run(ctx)
 		if err != nil {
 			continue
 		}

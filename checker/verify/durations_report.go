@@ -129,6 +129,6 @@ func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool
 	}
 	l := quickLimits(p.Request.Limits)
 	l.First = true
-	res, err := q.search(ctx, within(l))
+	res, err := q.search(within(l)).Run(ctx)
 	return err == nil && res.Verdict == checker.Safe
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
@@ -85,10 +86,11 @@ func (p *Plan) selectLeadsTo(named []string) error {
 	return nil
 }
 
-// searchFair runs the ordinary search, and then decides the leads-to properties.
-func (p *Plan) searchFair(ctx context.Context, s searchSettings) (*checker.Result, error) {
+// runFair runs the ordinary search, and then decides the leads-to properties.
+func (s search) runFair(ctx context.Context) (*checker.Result, error) {
+	p := s.plan
 	s.Quick, s.Selected = false, false
-	res, err := p.searchUntimed(ctx, s)
+	res, err := s.runUntimed(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -107,13 +109,13 @@ func (p *Plan) searchFair(ctx context.Context, s searchSettings) (*checker.Resul
 		return nil, err
 	}
 	q.Request.Progress = p.Request.Progress
-	decided, limit, err := checker.CheckFair(ctx, q.System, q.options(within(s.Limits)), p.fairness.claims)
+	decided, limit, err := checker.CheckFair(ctx, q.System, q.search(within(s.Limits)).options(), p.fairness.claims)
 	if err != nil && !errors.Is(err, ctx.Err()) {
 		return nil, err
 	} else if err != nil {
 		limit = p.config().Interruption(ctx)
 	}
-	if anyHolds(decided) {
+	if probe.AnyHolds(decided) {
 		if err := q.crossCheck(res.Transitions); err != nil {
 			return nil, err
 		}

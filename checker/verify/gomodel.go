@@ -92,7 +92,7 @@ func (c goCheck) options() checker.Options {
 	opt.Strict = !c.isCell() || c.req.Strict // a table decides which cell must reach every Reachable
 
 	if !slices.Contains(c.req.Properties, "all") { // otherwise an unbounded model would never show its race
-		opt.ViolationBudget = quickStates
+		opt.ViolationBudget = request.QuickStates
 		opt.Awaited = c.req.Properties
 	}
 	if c.req.Deadlock != nil {

@@ -4,12 +4,13 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/model/gomodel"
 )
 
 func TestGoModelDecidesNamedPropertiesAfterAViolation(t *testing.T) {
 	type node struct{ N int } // of a binary tree
-	const leaves = 2 * quickStates
+	const leaves = 2 * request.QuickStates
 	inner := func(s node) bool { return s.N < leaves }
 	m := gomodel.New("tree", node{1})
 	m.Step("A", "left", inner, func(s *node) { s.N = 2 * s.N })

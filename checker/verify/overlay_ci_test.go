@@ -39,7 +39,7 @@ func TestRumurAgreesOnOverlays(t *testing.T) {
 			if err := q.Compile(); err != nil {
 				t.Fatal(err)
 			}
-			ours, err := checker.Check(t.Context(), q.System, q.options(within(Limits{Workers: 1})))
+			ours, err := checker.Check(t.Context(), q.System, q.search(within(Limits{Workers: 1})).options())
 			if err != nil || ours.Verdict == checker.Unsafe {
 				t.Fatalf("lockcheck: %+v, error %v", ours, err)
 			}

@@ -43,7 +43,7 @@ func behaviour(t *testing.T, p *Plan, clients int, restated bool) (states, viola
 	if err := q.Compile(); err != nil {
 		t.Fatal(err)
 	}
-	space, err := checker.Explore(t.Context(), q.System, q.options(within(Limits{Workers: 1})), 5_000_000)
+	space, err := checker.Explore(t.Context(), q.System, q.search(within(Limits{Workers: 1})).options(), 5_000_000)
 	if space == nil {
 		t.Fatalf("the search is incomplete: %v", err)
 	}

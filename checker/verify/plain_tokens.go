@@ -150,8 +150,9 @@ func ordinalAt(m *murphi.Model, at syntax.Span) (name string) {
 	return name
 }
 
-// searchPlain is the only search of a plan with plain tokens. Its result is UNSAFE, and nothing holds in it.
-func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Result, error) {
+// runWithPlainTokens is the only search of a plan with plain tokens. Its result is UNSAFE, and nothing holds in it.
+func (s search) runWithPlainTokens(ctx context.Context) (*checker.Result, error) {
+	p := s.plan
 	budget := int64(plainStates)
 	if p.Request.Timed {
 		budget = plainZones
@@ -163,7 +164,7 @@ func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Resu
 	safety := *p
 	safety.Request.Prove = false
 	safety.fairness = nil
-	res, err := safety.runEngine(ctx, searchSettings{Limits: limits, task: "plain tokens"})
+	res, err := safety.search(searchSettings{Limits: limits, task: "plain tokens"}).runOnCheapestProgram(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -75,14 +75,14 @@ func (p *Plan) ProofObstacle() string {
 }
 
 func (p *Plan) proofOptions(l Limits) proof.Options {
-	opt := p.options(within(l))
+	opt := p.search(within(l)).options()
 	return proof.Options{
 		MaxStates: l.MaxStates, Memory: opt.Memory, Workers: opt.Workers,
 		Search: func(ctx context.Context, c subject.Check, maxStates int64) (*checker.Result, error) {
 			if l.MaxStates = maxStates; planOf(c).Compile() != nil {
 				return nil, nil
 			}
-			return planOf(c).searchUntimed(ctx, within(l))
+			return planOf(c).search(within(l)).runUntimed(ctx)
 		},
 	}
 }

@@ -92,9 +92,9 @@ func (p *Plan) triesSingleFaults(own *checker.Result) bool {
 	}
 
 	if req.Headline { // a table follows up on a cell that stopped by itself
-		return tooLarge(own)
+		return probe.TooLarge(own)
 	}
-	return own.Verdict == checker.Unsafe && (tooLarge(own) || own.Limit.Kind == checker.LimitBudget)
+	return own.Verdict == checker.Unsafe && (probe.TooLarge(own) || own.Limit.Kind == checker.LimitBudget)
 }
 
 // replayed returns own with a data loss that was found under one fault. It returns nil if there is

@@ -18,11 +18,11 @@ const harmStates = 5_000_000
 // proves them. A violation in that search may be no run of the model, so it decides nothing.
 func (p *Plan) ruleOutDataLoss(ctx context.Context, own *checker.Result, s searchSettings) (*checker.Result, error) {
 	invariants := undecidedDataLoss(own)
-	if invariants == nil || !p.stoppedBeforeDataLoss(own, s) || !p.mayForgetStalls(s) {
+	if invariants == nil || !p.stoppedBeforeDataLoss(own, s) {
 		return own, nil
 	}
 	s.MaxStates = cmp.Or(s.MaxStates, s.HarmStates, harmStates)
-	found, err := p.searchWithoutStalls(ctx, invariants, s)
+	found, err := p.search(s).runWithoutStalls(ctx, invariants)
 	if err != nil || found == nil {
 		return own, probe.Bug(err)
 	}

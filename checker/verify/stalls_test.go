@@ -28,7 +28,7 @@ func provedWithoutStalls(t *testing.T, p *Plan) bool {
 			t.Error(err)
 		}
 	}
-	res, err := p.searchWithoutStalls(t.Context(), invariants, within(Limits{MaxStates: 100_000}))
+	res, err := p.search(within(Limits{MaxStates: 100_000})).runWithoutStalls(t.Context(), invariants)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +37,7 @@ func provedWithoutStalls(t *testing.T, p *Plan) bool {
 
 func violatesFirstProperty(t *testing.T, p *Plan) bool {
 	t.Helper()
-	res, err := p.search(t.Context(), searchSettings{Limits: Limits{MaxStates: 200_000, Headline: true}, noTraces: true})
+	res, err := p.search(searchSettings{Limits: Limits{MaxStates: 200_000, Headline: true}, noTraces: true}).Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

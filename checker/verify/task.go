@@ -15,5 +15,5 @@ func (p *Plan) RunTask(ctx context.Context, b checker.Bucket, t checker.Task) er
 	if err := p.Compile(); err != nil {
 		return err
 	}
-	return storage.RunTask(ctx, p.System, p.options(within(p.Request.Limits)), b, t)
+	return storage.RunTask(ctx, p.System, p.search(within(p.Request.Limits)).options(), b, t)
 }

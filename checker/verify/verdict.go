@@ -11,7 +11,7 @@ import (
 // decide runs the searches of a verdict, with the number of clients that the plan's model has.
 func (p *Plan) decide(ctx context.Context, s searchSettings, qualify bool) (*checker.Result, error) {
 	need := p.durationNeed()
-	own, err := p.search(ctx, s)
+	own, err := p.search(s).Run(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ package probe
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
@@ -112,4 +113,15 @@ func Bug(err error) error {
 		return err
 	}
 	return nil
+}
+
+// AnyHolds reports whether a search has shown that some property holds.
+func AnyHolds(properties []checker.PropertyResult) bool {
+	return slices.ContainsFunc(properties, func(q checker.PropertyResult) bool { return q.Decision == checker.Holds })
+}
+
+// TooLarge reports whether a search stopped at its limit on states or zones, so that a larger or a
+// simpler one may still decide.
+func TooLarge(res *checker.Result) bool {
+	return res.Limit != nil && res.Limit.Kind == checker.LimitStates
 }
