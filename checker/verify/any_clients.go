@@ -16,7 +16,7 @@ import (
 )
 
 // A request for any number of clients, or for more than its model allows, is planned with the default
-// number. This file makes its plans. any_clients_search.go decides it, and any_clients_report.go describes it.
+// number. This file makes its plans. Package verdict decides it, and any_clients_report.go describes it.
 
 // clientsFlag returns the parameter that sets the number of clients, or "".
 func (t *Target) clientsFlag() string {

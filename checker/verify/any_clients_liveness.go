@@ -36,7 +36,7 @@ func (g *generalization) livenessGoals() (names []string) {
 // confirmLiveness searches other numbers of clients, if a SAFE or a gate would rely on liveness.
 func (g *generalization) confirmLiveness(ctx context.Context) error {
 	goals := g.livenessGoals()
-	if goals == nil || g.plan.clients() == 0 {
+	if goals == nil || g.check.Clients.Default == 0 {
 		return nil
 	}
 	if g.known().Result.Verdict == checker.Safe {
@@ -69,8 +69,8 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 	}
 
 	// An exact check warns of what one more client does. Here that client is part of the request.
-	extra := max(g.plan.clients(), livenessClients) + 1
-	if isUngatedCell || extra > mostClients(&g.plan.Request) || g.known().Result.Verdict != checker.Safe {
+	extra := max(g.check.Clients.Default, livenessClients) + 1
+	if isUngatedCell || extra > g.check.Clients.Most || g.known().Result.Verdict != checker.Safe {
 		return nil
 	}
 	s.MaxStates = exposure.ExtraClientStates
@@ -79,8 +79,8 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 
 // searchLiveness searches two and three clients, as far as the model has those sizes.
 func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, need report.Need) error {
-	for n := 2; n <= min(livenessClients, mostClients(&g.plan.Request)); n++ {
-		if n == g.plan.clients() || g.livenessGoals() == nil {
+	for n := 2; n <= min(livenessClients, g.check.Clients.Most); n++ {
+		if n == g.check.Clients.Default || g.livenessGoals() == nil {
 			continue
 		}
 		if err := g.searchLivenessWith(ctx, n, s, need); err != nil {
@@ -95,7 +95,7 @@ func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, n
 func (g *generalization) searchLivenessWith(ctx context.Context, n int, s searchSettings, need report.Need) (err error) {
 	goals := g.livenessGoals()
 	decides := func(res *checker.Result) bool {
-		isUndecided := func(name string) bool { return probe.Of(g.plan.Model, res).Decision(name) == checker.Undecided }
+		isUndecided := func(name string) bool { return answerOf(res).Decision(name) == checker.Undecided }
 		return res != nil && !slices.ContainsFunc(goals, isUndecided)
 	}
 
@@ -107,7 +107,7 @@ func (g *generalization) searchLivenessWith(ctx context.Context, n int, s search
 		g.addSearch(res, n)
 	}
 
-	found := probe.Of(g.plan.Model, res)
+	found := answerOf(res)
 	switch {
 	case slices.ContainsFunc(goals, found.Violates):
 		g.showStuck(res, n)
@@ -124,8 +124,8 @@ func (g *generalization) searchLivenessWith(ctx context.Context, n int, s search
 // showStuck makes a result in which n clients get stuck part of the answer, even beside a more severe
 // violation with the default number. All traces of a result have one size, so it must show that one too.
 func (g *generalization) showStuck(res *checker.Result, n int) {
-	found := probe.Of(g.plan.Model, res)
-	own := probe.Of(g.plan.Model, g.Own).Violated()
+	found := answerOf(res)
+	own := answerOf(g.Own).Violated()
 	isMissing := func(name string) bool { return !found.Violates(name) }
 	switch {
 	case len(own) == 0: // addSearch has recorded it

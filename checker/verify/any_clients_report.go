@@ -27,8 +27,7 @@ func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *rep
 	r.Command = p.command()
 	r.Clients = 0
 	r.ExactSize = p.exactSize(res)
-	if res.Proof.Views > 0 && p.proofIgnoresDefaults(res) {
-		tried := max(p.clients(), mostTimedClients)
+	if tried := clientsTriedWithDefaults(p.forVerdict(), res); tried > 0 {
 		addUntested(r, fmt.Sprintf("the proof ignores the model's durations, which were tried with at most %d clients.", tried))
 	}
 	if res.Verdict == checker.Unsafe {

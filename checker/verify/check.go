@@ -14,16 +14,18 @@ import (
 //
 // [Plan.Complete] is a separate step, so that a caller can show the verdict first.
 func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
-	return p.check(ctx, within(p.Request.Limits), true)
+	return p.check(ctx, within(p.Request.Limits), worstHarm)
 }
 
-// Search is [Plan.Check] for a caller that needs only the result. It skips the analyses that
-// qualify one, so the report may lack caveats, and names no flag as the cause of a violation.
+// Search is [Plan.Check] for a caller that needs only the result. The verdict is the same. But the
+// report may lack caveats or show a lesser harm, and names no flag as the cause of a violation.
 func (p *Plan) Search(ctx context.Context) (*report.Report, error) {
-	return p.check(ctx, within(p.Request.Limits), false)
+	return p.check(ctx, within(p.Request.Limits), firstHarm)
 }
 
-func (p *Plan) check(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {
+// check validates the request, which a front end may have changed, and applies its timeout. It turns to
+// plain tokens if the model breaks the rules of an ordinal type.
+func (p *Plan) check(ctx context.Context, s searchSettings, extent verdictExtent) (*report.Report, error) {
 	if err := validate(&p.Request); err != nil {
 		return nil, err
 	}
@@ -32,22 +34,20 @@ func (p *Plan) check(ctx context.Context, s searchSettings, qualify bool) (*repo
 	if p.Request.HasRequirements() {
 		return checkRequirements(ctx, p)
 	}
-	r, err := p.checkWithin(ctx, s, qualify)
+	r, err := p.decideAndDescribe(ctx, s, extent)
 	if plain := p.plainAfter(err); plain != nil {
-		return plain.check(ctx, s, true)
+		return plain.check(ctx, s, worstHarm)
 	}
 	return r, err
 }
 
-func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {
-	res, err := p.decide(ctx, s, qualify)
-	if err == nil && p.Request.AnyClients != "" && res.PlainTypes == nil {
-		res, err = p.generalize(ctx, res, s, qualify)
-	}
+// decideAndDescribe joins those two stages. Deciding runs the searches.
+func (p *Plan) decideAndDescribe(ctx context.Context, s searchSettings, extent verdictExtent) (*report.Report, error) {
+	res, err := reachVerdict(ctx, p.forVerdict(), s, extent)
 	if err != nil {
 		return nil, err
 	}
-	if !qualify {
+	if extent == firstHarm {
 		return p.searcher(res).resultOnly(res), nil
 	}
 

@@ -26,7 +26,7 @@ func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, 
 
 	s := searchSettings{Limits: p.Request.Limits, cluster: c}
 	s.RunDir, s.Resume = "", false
-	r, err := p.check(ctx, s, true)
+	r, err := p.check(ctx, s, worstHarm)
 	if err == nil && r.Alternatives != nil {
 		r.Alternatives.RunDir = false // the cluster has its own checkpoints
 	}

@@ -76,7 +76,9 @@ func TestUsersLimitLeavesTheDurationsUndecided(t *testing.T) {
 	}
 
 	for _, need := range []report.Need{report.BestEffort, report.Required} {
-		evidence, err := p.inquire(t.Context(), need, own, within(Limits{MaxStates: 10}), verdictSteps())
+		check := p.forVerdict()
+		check.Durations = need
+		evidence, err := holdToDurations(t.Context(), check, own, within(Limits{MaxStates: 10}))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -63,7 +63,7 @@ func (p *Plan) with(change subject.Change) (*Plan, error) {
 
 	// A caller that tries one set of faults usually tries others, so a shared program pays off. But a
 	// budget, as in pause=1, adds a counter to the model, which only probes share across faults.
-	variesCell := p.Request.Headline && change.Params != nil // the row's other cells make the same change
+	variesCell := request.IsCell(&p.Request) && change.Params != nil // the row's other cells make the same change
 	triesFaults := change.Faults != "" || p.varies || variesCell
 	sharesModel := change.Probe || !slices.ContainsFunc(derived.Settings.Faults, hasBudget)
 	derived.varies = triesFaults && sharesModel
@@ -259,12 +259,7 @@ func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Res
 	if err != nil || needsOwnTraces || res.PlainTypes != nil {
 		return res, err
 	}
-
-	steps := verdictSteps()
-	if effort.States > 0 {
-		steps = adviceSteps()
-	}
-	return r.decideWithDurations(ctx, res, s, steps)
+	return r.decideWithDurations(ctx, res, s, effort)
 }
 
 // limitsFor returns the limits of a search for an analysis. An effort with a number of states
@@ -284,12 +279,16 @@ func (r runner) limitsFor(effort subject.Effort) Limits {
 
 // decideWithDurations holds the result of a search for advice to the durations, as a check would.
 // Otherwise advice could print a command as SAFE that is UNSAFE when the user runs it.
-func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s searchSettings, steps []step) (*checker.Result, error) {
-	need := r.durationNeed()
+func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s searchSettings, effort subject.Effort) (*checker.Result, error) {
+	check := r.forVerdict()
 	if r.skipsDefaults() {
-		need = report.NotNeeded
+		check.Durations = report.NotNeeded
 	}
-	evidence, err := r.inquire(ctx, need, own, s, steps)
+	hold := holdToDurations
+	if effort.States > 0 {
+		hold = holdAdviceToDurations
+	}
+	evidence, err := hold(ctx, check, own, s)
 	if err != nil {
 		return nil, err
 	}

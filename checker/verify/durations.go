@@ -3,8 +3,6 @@ package verify
 import (
 	"cmp"
 	"context"
-	"errors"
-	"path/filepath"
 	"slices"
 
 	"lockcheck/checker"
@@ -17,12 +15,32 @@ import (
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
 // away for a whole lease. This file gathers the evidence on that, for [report.Decide].
 
-// An inquiry runs the searches that a result of its plan still needs.
+// holdToDurations returns the evidence for a verdict with the durations. own is the result of the
+// check's search with s. After an error, which is a bug in lockcheck, it holds what is known so far.
+func holdToDurations(ctx context.Context, c *verdictCheck, own *checker.Result, s searchSettings) (report.Evidence, error) {
+	return c.inquire(ctx, own, s, verdictSteps())
+}
+
+// holdAdviceToDurations is [holdToDurations] for a search of the advice, which has a budget.
+func holdAdviceToDurations(ctx context.Context, c *verdictCheck, own *checker.Result, s searchSettings) (report.Evidence, error) {
+	return c.inquire(ctx, own, s, adviceSteps())
+}
+
+// isQuicklySafe reports whether a small search within these limits shows a timed check to be SAFE.
+func isQuicklySafe(ctx context.Context, timed *verdictCheck, l Limits) bool {
+	l = quickLimits(l)
+	l.First = true
+	res, err := timed.Run(ctx, searchSettings{Limits: l})
+	return err == nil && res.Verdict == checker.Safe
+}
+
+// An inquiry finds out whether what holds in an untimed search holds with the durations too. That takes
+// a complete timed search, or an untimed one that has the runs of all durations.
 type inquiry struct {
 	report.Evidence
-	plan     *Plan
+	check    *verdictCheck
 	settings searchSettings // from which those of each search are derived
-	timed    *Plan          // nil until a step needs it
+	timed    *verdictCheck  // nil until a step needs it
 	// exceedsQuick says that the quick timed search ran out of states.
 	exceedsQuick bool
 }
@@ -40,20 +58,20 @@ func adviceSteps() []step {
 	return []step{(*inquiry).tryWorstTiming, (*inquiry).searchQuickly, (*inquiry).retryWorstTiming, (*inquiry).excuseDefaults}
 }
 
-// inquire returns the evidence for a verdict. own is the result of the plan's search with s. It
+// inquire returns the evidence for a verdict. own is the result of the check's search with s. It
 // takes the steps in order, until no search with the durations could change the result.
-func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Result, s searchSettings, steps []step) (report.Evidence, error) {
-	// These belong to the plan's own search.
+func (c *verdictCheck) inquire(ctx context.Context, own *checker.Result, s searchSettings, steps []step) (report.Evidence, error) {
+	// These belong to the check's own search.
 	s.Strict = false
 	s.RunDir, s.Resume = "", false
 	s.cluster = nil
 	s.AllShortest, s.Next = false, 0
 
-	in := &inquiry{Evidence: p.evidence(own), plan: p, settings: s}
-	in.Durations = need
-	in.MustHold = p.Request.MustHold
-	if in.AwaitsDurations() && p.Coverage(nil) == report.AllDurations {
-		in.add(own, report.MoreRuns) // the plan's own search has every timed run already
+	in := &inquiry{Evidence: c.evidence(own), check: c, settings: s}
+	in.Durations = c.Durations
+	in.MustHold = c.Request.MustHold
+	if in.AwaitsDurations() && c.CoversAllDurations() {
+		in.add(own, report.MoreRuns) // the check's own search has every timed run already
 	}
 
 	for _, next := range steps {
@@ -65,11 +83,6 @@ func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Resul
 		}
 	}
 	return in.Evidence, nil
-}
-
-// evidence returns the evidence that holds only the result of the plan's own search.
-func (p *Plan) evidence(own *checker.Result) report.Evidence {
-	return report.Evidence{Model: report.Model{File: filepath.Base(p.Target.File)}, Own: own}
 }
 
 // add records a result as a finding about the durations.
@@ -92,25 +105,25 @@ func (in *inquiry) addTimed(res *checker.Result, err error) error {
 
 // searchQuickly runs a small timed search, which decides most requests.
 func (in *inquiry) searchQuickly(ctx context.Context) error {
-	timed, err := in.plan.timedForInquiry()
-	if errors.Is(err, errNoTimedProperty) {
-		in.Durations = report.NotNeeded
-		return nil
-	}
+	forAdvice := in.settings.noTraces
+	timed, err := in.check.Timed(forAdvice)
 	if err != nil {
 		return in.addTimed(nil, err)
 	}
+	if timed == nil {
+		in.Durations = report.NotNeeded
+		return nil
+	}
 
-	timed.advisory = in.settings.noTraces // a search for advice skips the cross-check of the timed program
 	in.timed = timed
-	err = in.addTimed(timed.search(in.timedSettings(quickLimits(in.settings.Limits))).Run(ctx))
+	err = in.addTimed(timed.Run(ctx, in.timedSettings(quickLimits(in.settings.Limits))))
 	in.exceedsQuick = probe.TooLarge(in.last().Result)
 	return err
 }
 
 // timedSettings returns the settings of a search of in.timed.
 func (in *inquiry) timedSettings(l Limits) searchSettings {
-	task := cmp.Or(in.plan.label, "--timing bounded")
+	task := cmp.Or(in.check.Task, "--timing bounded")
 	return searchSettings{Limits: l, task: task, noTraces: in.settings.noTraces, awaited: in.awaited()}
 }
 
@@ -141,7 +154,7 @@ func (in *inquiry) searchWorstTiming(ctx context.Context) error {
 }
 
 // tryWorstTiming is [inquiry.searchWorstTimingUpTo] the size at which a timed search would probably be
-// cheaper. That depends only on the plan's own search, so a cached answer does not depend on who asked first.
+// cheaper. That depends only on the check's own search, so a cached answer does not depend on who asked first.
 func (in *inquiry) tryWorstTiming(ctx context.Context) error {
 	const compileCost = 10_000 // of the timed model, in states
 	return in.searchWorstTimingUpTo(ctx, compileCost+probe.ZoneCost*in.Own.States)
@@ -161,19 +174,19 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 	if in.Durations != report.Required || overturned {
 		return nil
 	}
-	q := in.plan.ForAllDurations()
+	q := in.check.ForAllDurations()
 	if q == nil {
 		return nil
 	}
 
 	s := in.settings
-	s.MaxStates = min(states, cmp.Or(in.plan.Request.MaxStates, states))
+	s.MaxStates = min(states, cmp.Or(in.check.Request.MaxStates, states))
 	s.First = in.Own.Verdict != checker.Unsafe // after an UNSAFE, it must get past the known violation
 	s.Headline = true
 	s.Quick, s.Selected = false, false
 	s.noTraces = true
 	s.sliced = s.sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
-	res, err := q.search(s).Run(ctx)
+	res, err := q.Run(ctx, s)
 	if err != nil {
 		return probe.Bug(err)
 	}
@@ -195,7 +208,7 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 	// A model's own defaults are worth a long search only if it has a violation to stop at, or if
 	// the user has said how long it may be.
 	optional := in.Durations == report.BestEffort && !in.suspectsDefaults(ctx)
-	if optional && in.plan.asked.MaxStates <= request.QuickZones {
+	if optional && in.check.GivenStates <= request.QuickZones {
 		in.giveUp()
 		return nil
 	}
@@ -203,7 +216,7 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 	l := in.settings.Limits
 	l.Quick = true
 	l.Headline = in.MustHold == nil // those must be decided even after the most severe violation
-	err := in.addTimed(in.timed.search(in.timedSettings(l)).Run(ctx))
+	err := in.addTimed(in.timed.Run(ctx, in.timedSettings(l)))
 	if optional {
 		in.giveUp()
 	}
@@ -236,17 +249,17 @@ func (in *inquiry) giveUp() {
 func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 	l := quickLimits(in.settings.Limits)
 	l.First = in.Own.Verdict != checker.Unsafe
-	for _, faults := range append([]string{"none"}, in.timed.singleFaults()...) {
-		q, err := in.timed.SwitchFaults(faults)
+	for _, faults := range append([]string{"none"}, in.timed.SingleFaults...) {
+		q, err := in.timed.WithFaults(faults)
 		if err != nil {
 			continue
 		}
-		res, err := q.search(searchSettings{Limits: l, task: cmp.Or(in.plan.label, "--timing bounded --faults "+faults)}).Run(ctx)
+		res, err := q.Run(ctx, searchSettings{Limits: l, task: cmp.Or(in.check.Task, "--timing bounded --faults "+faults)})
 		if err != nil {
 			continue
 		}
 
-		e := in.plan.evidence(in.Own)
+		e := in.check.evidence(in.Own)
 		e.Further = []report.Finding{{Result: res, OfDurations: true, Runs: report.FewerRuns}}
 		_, source := report.Decide(e)
 		if source >= 0 || !report.Reproducible(res) {

@@ -94,9 +94,9 @@ func (p *Plan) timedPlan(req Request) (*Plan, error) {
 	return q, err
 }
 
-// timedForInquiry returns the plan with its durations. The probes of several faults share one timed
+// timedForVerdict returns the plan with its durations. The probes of several faults share one timed
 // program, unless they name properties, of which [Plan.timedPlan] may have to drop some.
-func (p *Plan) timedForInquiry() (*Plan, error) {
+func (p *Plan) timedForVerdict() (*Plan, error) {
 	if p.probe && p.varies && len(p.Request.Properties) == 0 {
 		return p.with(subject.Change{Timed: true, Safety: true, Probe: true})
 	}

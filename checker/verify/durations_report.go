@@ -73,7 +73,9 @@ func (p *Plan) defaultsAreMinor() bool {
 
 // warnOfDefaults adds a caveat to a restricted SAFE unless the model's own durations bear it out.
 func (p *Plan) warnOfDefaults(ctx context.Context, r *report.Report) {
-	e, err := p.inquire(ctx, report.BestEffort, r.Result, within(p.Request.Limits), verdictSteps())
+	check := p.forVerdict()
+	check.Durations = report.BestEffort
+	e, err := holdToDurations(ctx, check, r.Result, within(p.Request.Limits))
 	res, source := report.Decide(e)
 	switch {
 	case source >= 0:
@@ -124,11 +126,5 @@ func (p *Plan) blameDuration(ctx context.Context) string {
 // The others return to their defaults, so leaving one out shows whether it causes the violation.
 func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool {
 	q, err := p.Retime(durations)
-	if err != nil {
-		return false
-	}
-	l := quickLimits(p.Request.Limits)
-	l.First = true
-	res, err := q.search(within(l)).Run(ctx)
-	return err == nil && res.Verdict == checker.Safe
+	return err == nil && isQuicklySafe(ctx, q.forVerdict(), p.Request.Limits)
 }

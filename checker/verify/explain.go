@@ -117,7 +117,7 @@ func (p *Plan) checkToExplain(ctx context.Context) (*Plan, *report.Report, error
 	l := p.Request.Limits
 	l.First, l.Quick, l.Selected = false, false, false
 	l.RunDir, l.Resume = "", false
-	r, err := p.checkWithin(ctx, within(l), true)
+	r, err := p.decideAndDescribe(ctx, within(l), worstHarm)
 	if err != nil {
 		return nil, nil, err
 	}

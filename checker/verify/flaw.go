@@ -71,7 +71,7 @@ func (p *Plan) addFlawWith(ctx context.Context, base *Plan, fix *report.Fix, r *
 	if p.Request.Timed {
 		limits.MaxStates /= probe.ZoneCost
 	}
-	run, err := repaired.check(ctx, within(limits), true)
+	run, err := repaired.check(ctx, within(limits), worstHarm)
 	if err != nil {
 		return probe.Bug(err)
 	}

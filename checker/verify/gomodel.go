@@ -67,7 +67,7 @@ func (c goCheck) run(ctx context.Context) (*report.Report, error) {
 }
 
 // isCell reports whether the check is a cell of a table, whose other cells have the other faults.
-func (c goCheck) isCell() bool { return c.req.Headline }
+func (c goCheck) isCell() bool { return request.IsCell(&c.req) }
 
 // system returns the model with the requested properties, under a list of faults.
 func (c goCheck) system(faults string) (*gosystem.System, error) {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 )
 
@@ -23,10 +24,10 @@ type Planner struct {
 
 // Plan is like [Target.Plan]. The plan is the caller's until it calls Release.
 func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
-	// A table, whose requests have Headline, never returns to a set of faults. A suite may, and then
+	// A table never returns to a set of faults. A suite may, and then
 	// needs the compiled model again, so a check with other faults must not take that away.
 	match := sameFaults
-	if req.Headline {
+	if request.IsCell(&req) {
 		match = anyFaults
 	}
 
@@ -37,7 +38,7 @@ func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
 	})
 
 	// Each cell of a row undoes the same flags to find the cause of its violation.
-	continuesRow := err == nil && req.Headline && donor != nil && donor.Request.Headline
+	continuesRow := err == nil && request.IsCell(&req) && donor != nil && request.IsCell(&donor.Request)
 	if continuesRow {
 		p.relatives = donor.relatives
 	}
@@ -61,8 +62,8 @@ func (pl *Planner) takeDonor(p *Plan, match faultMatch) *Plan {
 func (pl *Planner) Release(p *Plan) {
 	pl.mu.Lock()
 	defer pl.mu.Unlock()
-	p.graph = nil            // it and the relatives may be large
-	if !p.Request.Headline { // the next cell of a row needs them
+	p.graph = nil                    // it and the relatives may be large
+	if !request.IsCell(&p.Request) { // the next cell of a row needs them
 		p.relatives.lineages.Clear()
 	}
 	pl.released = append(pl.released, p)

@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )
@@ -15,33 +14,24 @@ import (
 // With many faults, a search may stop at a lesser harm long before it reaches the data loss that
 // one of them causes alone. This file looks for that loss.
 
-// singleFaultStates limits the search under one fault, unless the request has a limit.
-const singleFaultStates = 2_000_000
+// The budget of the search under one fault, unless the request has a limit.
+const singleFaultStates, singleFaultZones = 2_000_000, 100_000
 
-// withSingleFaults returns own with the data loss that one of the plan's faults shows, if any.
+// withSingleFaults returns own with the data loss that one of the check's faults shows, if any.
 // maxStates is the limit of the search that gave own.
-func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result, maxStates int64) (*checker.Result, error) {
+func (c *verdictCheck) withSingleFaults(ctx context.Context, own *checker.Result, maxStates int64) (*checker.Result, error) {
 	undecided := undecidedDataLoss(own)
-	if undecided == nil || !p.triesSingleFaults(own) {
+	if undecided == nil || !c.triesSingleFaults(own) {
 		return own, nil
 	}
 
 	states := int64(singleFaultStates)
-	if p.Request.Timed {
-		states = unaskedZones
+	if c.Request.Timed {
+		states = singleFaultZones
 	}
-	effort := subject.Effort{States: cmp.Or(maxStates, states), First: true}
 
-	for _, fault := range p.singleFaults() {
-		change := subject.WithFaults(p.config(), fault)
-		change.Task = "--faults " + fault
-		change.Properties = undecided
-		change.Advisory = true // only a violation counts, and that is replayed
-		q, err := p.subject().With(change)
-		if err != nil {
-			continue
-		}
-		found, err := q.Search(ctx, effort)
+	for _, fault := range c.SingleFaults {
+		found, err := c.RunUnderFault(ctx, fault, undecided, cmp.Or(maxStates, states))
 		if probe.Bug(err) != nil {
 			return nil, err
 		}
@@ -49,8 +39,8 @@ func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result, maxSta
 			continue
 		}
 
-		e := p.evidence(own)
-		e.Further = []report.Finding{{Result: p.replayed(own, found, fault), Runs: report.FewerRuns}}
+		e := c.evidence(own)
+		e.Further = []report.Finding{{Result: withLossOf(own, found, fault), Runs: report.FewerRuns}}
 		res, source := report.Decide(e)
 		if source >= 0 {
 			return res, nil
@@ -80,8 +70,8 @@ func undecidedDataLoss(res *checker.Result) (undecided []string) {
 // triesSingleFaults reports whether a search stopped at a size, so that one with fewer faults may get
 // further. A check that has found no violation within the user's --max-states stays INCOMPLETE, which
 // a suite may expect.
-func (p *Plan) triesSingleFaults(own *checker.Result) bool {
-	req := &p.Request
+func (c *verdictCheck) triesSingleFaults(own *checker.Result) bool {
+	req := &c.Request
 	wantsShortest := req.AllShortest || req.Next > 0
 	if req.Prove || req.Fair || wantsShortest {
 		return false
@@ -91,27 +81,20 @@ func (p *Plan) triesSingleFaults(own *checker.Result) bool {
 		return false
 	}
 
-	if req.Headline { // a table follows up on a cell that stopped by itself
+	if c.IsCell { // a table follows up on a cell that stopped by itself
 		return probe.TooLarge(own)
 	}
 	return own.Verdict == checker.Unsafe && (probe.TooLarge(own) || own.Limit.Kind == checker.LimitBudget)
 }
 
-// replayed returns own with a data loss that was found under one fault. It returns nil if there is
-// none, or if that is no run of the plan: in a timed check, another fault's deadline can rule it out.
-func (p *Plan) replayed(own, found *checker.Result, fault string) *checker.Result {
+// withLossOf returns own with a data loss that was found under one fault, or nil if there is none.
+func withLossOf(own, found *checker.Result, fault string) *checker.Result {
 	for _, loss := range found.Properties {
 		i := slices.IndexFunc(own.Properties, func(q checker.PropertyResult) bool { return q.Name == loss.Name })
 		if i < 0 || loss.Decision != checker.Violated || !words.LosesData(loss.Name) {
 			continue
 		}
-		evaluator := p.NewJudge()
-		trace, err := evaluator.Again(evaluator.Row(loss.Name), loss.Trace, p.Settings.Delay)
-		if err != nil {
-			continue
-		}
 
-		loss.Trace = trace
 		loss.FoundWith = fault
 		res := new(*own)
 		res.Verdict = checker.Unsafe

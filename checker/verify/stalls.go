@@ -16,13 +16,13 @@ const harmStates = 5_000_000
 
 // ruleOutDataLoss returns own with its invariants about lost data decided, if a search that forgets stalls
 // proves them. A violation in that search may be no run of the model, so it decides nothing.
-func (p *Plan) ruleOutDataLoss(ctx context.Context, own *checker.Result, s searchSettings) (*checker.Result, error) {
+func (c *verdictCheck) ruleOutDataLoss(ctx context.Context, own *checker.Result, s searchSettings) (*checker.Result, error) {
 	invariants := undecidedDataLoss(own)
-	if invariants == nil || !p.stoppedBeforeDataLoss(own, s) {
+	if invariants == nil || !c.stoppedBeforeDataLoss(own, s) {
 		return own, nil
 	}
 	s.MaxStates = cmp.Or(s.MaxStates, s.HarmStates, harmStates)
-	found, err := p.search(s).runWithoutStalls(ctx, invariants)
+	found, err := c.RunWithoutStalls(ctx, invariants, s)
 	if err != nil || found == nil {
 		return own, probe.Bug(err)
 	}
@@ -48,12 +48,12 @@ func (p *Plan) ruleOutDataLoss(ctx context.Context, own *checker.Result, s searc
 
 // stoppedBeforeDataLoss reports whether a search has stopped by itself after a violation, and its
 // caller would gain from knowing that no data is lost.
-func (p *Plan) stoppedBeforeDataLoss(own *checker.Result, s searchSettings) bool {
+func (c *verdictCheck) stoppedBeforeDataLoss(own *checker.Result, s searchSettings) bool {
 	stoppedByItself := own.Limit != nil && own.Limit.Kind == checker.LimitBudget
 	wanted := s.HarmStates > 0 || !s.Headline
 	if !stoppedByItself || !wanted {
 		return false
 	}
 	// Otherwise the proof would have to be confirmed by a timed search, which has no budget.
-	return p.durationNeed() != report.Required || p.Coverage(nil) == report.AllDurations
+	return c.Durations != report.Required || c.CoversAllDurations()
 }

@@ -74,7 +74,7 @@ func (p *Plan) checkAsAdvice(ctx context.Context, d Details) (*report.Report, er
 		const maxZones = limitWork / probe.ZoneCost
 		s.MaxStates = min(probe.Allowance(ctx, s.MaxStates, true), maxZones)
 	}
-	return p.check(ctx, s, true)
+	return p.check(ctx, s, worstHarm)
 }
 
 // addTimedDetails adds the selected details to a report of [Plan.checkAsAdvice].

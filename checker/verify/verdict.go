@@ -4,38 +4,75 @@ import (
 	"context"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
 )
 
-// decide runs the searches of a verdict, with the number of clients that the plan's model has.
-func (p *Plan) decide(ctx context.Context, s searchSettings, qualify bool) (*checker.Result, error) {
-	need := p.durationNeed()
-	own, err := p.search(s).Run(ctx)
+// A verdictExtent says how much a caller wants to know of an UNSAFE.
+type verdictExtent bool
+
+// The extents.
+const (
+	// firstHarm is content with the violations that the searches for the verdict have found.
+	firstHarm verdictExtent = false
+	// worstHarm also finds out whether data is lost, and which of the user's flags is the cause.
+	worstHarm verdictExtent = true
+)
+
+// reachVerdict runs the searches that the verdict of a check needs, and returns its result. The verdict is
+// SAFE only if all of these hold, as far as the request asks for them:
+//
+//   - The check's own search is complete, and violates nothing.
+//   - The properties also hold with the durations; see [inquiry].
+//   - A proof extends the invariants to any number of clients; see [generalization].
+//   - Exact searches with up to three clients do not get stuck; see [generalization.confirmLiveness].
+func reachVerdict(ctx context.Context, c *verdictCheck, s searchSettings, extent verdictExtent) (*checker.Result, error) {
+	res, err := c.reachForOneSize(ctx, s, extent)
+	if err != nil || c.Request.AnyClients == "" || res.PlainTypes != nil {
+		return res, err
+	}
+	return c.generalize(ctx, res, s, extent)
+}
+
+// reachForOneSize is [reachVerdict] with the number of clients that the check's model has.
+func (c *verdictCheck) reachForOneSize(ctx context.Context, s searchSettings, extent verdictExtent) (*checker.Result, error) {
+	own, err := c.Run(ctx, s)
 	if err != nil {
 		return nil, err
 	}
 	if own.PlainTypes != nil { // no further search could decide more
 		return own, nil
 	}
-	if qualify {
-		if own, err = p.ruleOutDataLoss(ctx, own, s); err != nil {
+	if extent == worstHarm {
+		if own, err = c.ruleOutDataLoss(ctx, own, s); err != nil {
 			return nil, err
 		}
 	}
-	evidence, err := p.inquire(ctx, need, own, s, verdictSteps())
+	evidence, err := c.inquire(ctx, own, s, verdictSteps())
 	if err != nil {
 		return nil, err
 	}
 	res, _ := report.Decide(evidence)
-	if !qualify {
+	if extent == firstHarm {
 		return res, nil
 	}
 
-	searcher := p.searcher(res)
-	res, err = searcher.withSingleFaults(ctx, res, s.MaxStates)
-	if err != nil || searcher != p {
-		return res, err
+	// If the durations have overturned the result, it is their check that may lose data under one fault.
+	if overturned := res.Zones > 0 && c.Durations != report.NotNeeded; overturned {
+		if timed, _ := c.Timed(false); timed != nil {
+			return timed.withSingleFaults(ctx, res, s.MaxStates)
+		}
 	}
-	return res, advice.Attribute(ctx, p.subject(), res)
+	if res, err = c.withSingleFaults(ctx, res, s.MaxStates); err != nil {
+		return nil, err
+	}
+	return res, c.Attribute(ctx, res)
 }
+
+// evidence returns the evidence that holds only the result of the check's own search.
+func (c *verdictCheck) evidence(own *checker.Result) report.Evidence {
+	return report.Evidence{Model: report.Model{File: c.File}, Own: own}
+}
+
+// answerOf gives access to the decisions of a result by name.
+func answerOf(res *checker.Result) probe.Answer { return probe.Answer{Result: res} }

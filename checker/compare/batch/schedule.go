@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/request"
 )
 
 // waves splits the jobs into the ordinary ones, which run first, and those that are known to be
@@ -50,7 +51,7 @@ func (b *Batch) newQueue(jobs []*job) *queue {
 
 // sameRow reports whether two checks are cells of a table that can share a compiled model.
 func sameRow(a, b *suite.Check) bool {
-	bothCells := a.Request.Headline && b.Request.Headline
+	bothCells := request.IsCell(&a.Request) && request.IsCell(&b.Request)
 	return bothCells && a.Protocol.Text == b.Protocol.Text && maps.Equal(a.Request.Params, b.Request.Params)
 }
 

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -25,7 +26,7 @@ type goModel struct {
 // That refuses every setting which needs Murphi, so no other code here meets one in a Go column.
 func openGoModel(name string, check suite.GoModel, req verify.Request) (*column, error) {
 	req.Faults = "all"
-	req.Headline = true
+	request.MakeCell(&req)
 	req.MaxDepth = new(0)
 	outline, err := check(context.Background(), req)
 	if err != nil {
@@ -73,7 +74,7 @@ func (t *Table) goCell(m *goModel, faults string) *cell {
 	check.Protocol.Text = m.name
 	check.At.File = m.outline.Model.File
 	check.Request.Faults = faults
-	check.Request.Headline = true
+	request.MakeCell(&check.Request)
 	return &cell{request: check}
 }
 

@@ -383,7 +383,8 @@ func (t *Table) cell(target *column, params map[string]string, faults string) *c
 	for _, fault := range request.SizedFaults(req) {
 		*fault.Size = lengthIn(faults, target, fault.Kind, *fault.Size)
 	}
-	req.Headline, req.Quick = true, len(req.Properties) == 0
+	request.MakeCell(req)
+	req.Quick = len(req.Properties) == 0
 	req.HarmStates = t.harmStates()
 	if !target.hasDurations() {
 		c.anyLength = request.HasSizedFault(req)
