@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -27,7 +28,7 @@ func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *rep
 	r.Command = p.command()
 	r.Clients = 0
 	r.ExactSize = p.exactSize(res)
-	if tried := clientsTriedWithDefaults(p.forVerdict(), res); tried > 0 {
+	if tried := verdict.ClientsTriedWithDefaults(p.forVerdict(), res); tried > 0 {
 		addUntested(r, fmt.Sprintf("the proof ignores the model's durations, which were tried with at most %d clients.", tried))
 	}
 	if res.Verdict == checker.Unsafe {

@@ -3,6 +3,7 @@ package verify
 import (
 	"context"
 
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 )
 
@@ -14,18 +15,18 @@ import (
 //
 // [Plan.Complete] is a separate step, so that a caller can show the verdict first.
 func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
-	return p.check(ctx, within(p.Request.Limits), worstHarm)
+	return p.check(ctx, within(p.Request.Limits), verdict.WorstHarm)
 }
 
 // Search is [Plan.Check] for a caller that needs only the result. The verdict is the same. But the
 // report may lack caveats or show a lesser harm, and names no flag as the cause of a violation.
 func (p *Plan) Search(ctx context.Context) (*report.Report, error) {
-	return p.check(ctx, within(p.Request.Limits), firstHarm)
+	return p.check(ctx, within(p.Request.Limits), verdict.FirstHarm)
 }
 
 // check validates the request, which a front end may have changed, and applies its timeout. It turns to
 // plain tokens if the model breaks the rules of an ordinal type.
-func (p *Plan) check(ctx context.Context, s searchSettings, extent verdictExtent) (*report.Report, error) {
+func (p *Plan) check(ctx context.Context, s verdict.Settings, extent verdict.Extent) (*report.Report, error) {
 	if err := validate(&p.Request); err != nil {
 		return nil, err
 	}
@@ -36,18 +37,18 @@ func (p *Plan) check(ctx context.Context, s searchSettings, extent verdictExtent
 	}
 	r, err := p.decideAndDescribe(ctx, s, extent)
 	if plain := p.plainAfter(err); plain != nil {
-		return plain.check(ctx, s, worstHarm)
+		return plain.check(ctx, s, verdict.WorstHarm)
 	}
 	return r, err
 }
 
 // decideAndDescribe joins those two stages. Deciding runs the searches.
-func (p *Plan) decideAndDescribe(ctx context.Context, s searchSettings, extent verdictExtent) (*report.Report, error) {
-	res, err := reachVerdict(ctx, p.forVerdict(), s, extent)
+func (p *Plan) decideAndDescribe(ctx context.Context, s verdict.Settings, extent verdict.Extent) (*report.Report, error) {
+	res, err := verdict.Reach(ctx, p.forVerdict(), s, extent)
 	if err != nil {
 		return nil, err
 	}
-	if extent == firstHarm {
+	if extent == verdict.FirstHarm {
 		return p.searcher(res).resultOnly(res), nil
 	}
 

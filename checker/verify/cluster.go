@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 )
 
@@ -24,9 +25,9 @@ func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, 
 		return nil, err
 	}
 
-	s := searchSettings{Limits: p.Request.Limits, cluster: c}
+	s := verdict.Settings{Limits: p.Request.Limits, Cluster: c}
 	s.RunDir, s.Resume = "", false
-	r, err := p.check(ctx, s, worstHarm)
+	r, err := p.check(ctx, s, verdict.WorstHarm)
 	if err == nil && r.Alternatives != nil {
 		r.Alternatives.RunDir = false // the cluster has its own checkpoints
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -78,7 +79,7 @@ func TestUsersLimitLeavesTheDurationsUndecided(t *testing.T) {
 	for _, need := range []report.Need{report.BestEffort, report.Required} {
 		check := p.forVerdict()
 		check.Durations = need
-		evidence, err := holdToDurations(t.Context(), check, own, within(Limits{MaxStates: 10}))
+		evidence, err := verdict.HoldToDurations(t.Context(), check, own, within(Limits{MaxStates: 10}))
 		if err != nil {
 			t.Fatal(err)
 		}

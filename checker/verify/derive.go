@@ -11,6 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
@@ -244,7 +245,7 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 // Search decides the properties for an analysis. Unless that needs traces of the plan's own
 // model, an untimed result is also held to the request's durations.
 func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
-	s := searchSettings{Limits: r.limitsFor(effort), noTraces: effort.NoTraces, sliced: effort.Sliced, until: effort.Until}
+	s := verdict.Settings{Limits: r.limitsFor(effort), NoTraces: effort.NoTraces, Sliced: effort.Sliced, Until: effort.Until}
 	run := r.search(s).Run
 	if effort.ForgetStalls {
 		run = r.search(s).proveOrRun
@@ -279,14 +280,14 @@ func (r runner) limitsFor(effort subject.Effort) Limits {
 
 // decideWithDurations holds the result of a search for advice to the durations, as a check would.
 // Otherwise advice could print a command as SAFE that is UNSAFE when the user runs it.
-func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s searchSettings, effort subject.Effort) (*checker.Result, error) {
+func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s verdict.Settings, effort subject.Effort) (*checker.Result, error) {
 	check := r.forVerdict()
 	if r.skipsDefaults() {
 		check.Durations = report.NotNeeded
 	}
-	hold := holdToDurations
+	hold := verdict.HoldToDurations
 	if effort.States > 0 {
-		hold = holdAdviceToDurations
+		hold = verdict.HoldAdviceToDurations
 	}
 	evidence, err := hold(ctx, check, own, s)
 	if err != nil {
@@ -294,7 +295,7 @@ func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s 
 	}
 
 	res, _ := report.Decide(evidence)
-	if !s.noTraces {
+	if !s.NoTraces {
 		return res, nil
 	}
 	res.Rules = own.Rules // callers number them by the plan's model

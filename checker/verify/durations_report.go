@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
@@ -75,7 +76,7 @@ func (p *Plan) defaultsAreMinor() bool {
 func (p *Plan) warnOfDefaults(ctx context.Context, r *report.Report) {
 	check := p.forVerdict()
 	check.Durations = report.BestEffort
-	e, err := holdToDurations(ctx, check, r.Result, within(p.Request.Limits))
+	e, err := verdict.HoldToDurations(ctx, check, r.Result, within(p.Request.Limits))
 	res, source := report.Decide(e)
 	switch {
 	case source >= 0:
@@ -126,5 +127,5 @@ func (p *Plan) blameDuration(ctx context.Context) string {
 // The others return to their defaults, so leaving one out shows whether it causes the violation.
 func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool {
 	q, err := p.Retime(durations)
-	return err == nil && isQuicklySafe(ctx, q.forVerdict(), p.Request.Limits)
+	return err == nil && verdict.IsQuicklySafe(ctx, q.forVerdict(), p.Request.Limits)
 }

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/internal/advice/exposure"
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 )
 
@@ -117,7 +118,7 @@ func (p *Plan) checkToExplain(ctx context.Context) (*Plan, *report.Report, error
 	l := p.Request.Limits
 	l.First, l.Quick, l.Selected = false, false, false
 	l.RunDir, l.Resume = "", false
-	r, err := p.decideAndDescribe(ctx, within(l), worstHarm)
+	r, err := p.decideAndDescribe(ctx, within(l), verdict.WorstHarm)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -71,7 +72,7 @@ func (p *Plan) addFlawWith(ctx context.Context, base *Plan, fix *report.Fix, r *
 	if p.Request.Timed {
 		limits.MaxStates /= probe.ZoneCost
 	}
-	run, err := repaired.check(ctx, within(limits), worstHarm)
+	run, err := repaired.check(ctx, within(limits), verdict.WorstHarm)
 	if err != nil {
 		return probe.Bug(err)
 	}

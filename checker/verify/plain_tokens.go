@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -164,7 +165,7 @@ func (s search) runWithPlainTokens(ctx context.Context) (*checker.Result, error)
 	safety := *p
 	safety.Request.Prove = false
 	safety.fairness = nil
-	res, err := safety.search(searchSettings{Limits: limits, task: "plain tokens"}).runOnCheapestProgram(ctx)
+	res, err := safety.search(verdict.Settings{Limits: limits, Task: "plain tokens"}).runOnCheapestProgram(ctx)
 	if err != nil {
 		return nil, err
 	}

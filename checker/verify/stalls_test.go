@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/crosscheck"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
@@ -37,7 +38,7 @@ func provedWithoutStalls(t *testing.T, p *Plan) bool {
 
 func violatesFirstProperty(t *testing.T, p *Plan) bool {
 	t.Helper()
-	res, err := p.search(searchSettings{Limits: Limits{MaxStates: 200_000, Headline: true}, noTraces: true}).Run(t.Context())
+	res, err := p.search(verdict.Settings{Limits: Limits{MaxStates: 200_000, Headline: true}, NoTraces: true}).Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
@@ -74,7 +75,7 @@ func (p *Plan) checkAsAdvice(ctx context.Context, d Details) (*report.Report, er
 		const maxZones = limitWork / probe.ZoneCost
 		s.MaxStates = min(probe.Allowance(ctx, s.MaxStates, true), maxZones)
 	}
-	return p.check(ctx, s, worstHarm)
+	return p.check(ctx, s, verdict.WorstHarm)
 }
 
 // addTimedDetails adds the selected details to a report of [Plan.checkAsAdvice].

@@ -1,4 +1,6 @@
-package verify
+// Package verdict is the stage Decide: it says which searches the verdict of one check needs, and runs
+// them through an [Engine]. [report.Decide] combines their results. Start at [Reach].
+package verdict
 
 import (
 	"context"
@@ -8,25 +10,25 @@ import (
 	"lockcheck/checker/report"
 )
 
-// A verdictExtent says how much a caller wants to know of an UNSAFE.
-type verdictExtent bool
+// An Extent says how much a caller wants to know of an UNSAFE.
+type Extent bool
 
 // The extents.
 const (
-	// firstHarm is content with the violations that the searches for the verdict have found.
-	firstHarm verdictExtent = false
-	// worstHarm also finds out whether data is lost, and which of the user's flags is the cause.
-	worstHarm verdictExtent = true
+	// FirstHarm is content with the violations that the searches for the verdict have found.
+	FirstHarm Extent = false
+	// WorstHarm also finds out whether data is lost, and which of the user's flags is the cause.
+	WorstHarm Extent = true
 )
 
-// reachVerdict runs the searches that the verdict of a check needs, and returns its result. The verdict is
+// Reach runs the searches that the verdict of a check needs, and returns its result. The verdict is
 // SAFE only if all of these hold, as far as the request asks for them:
 //
 //   - The check's own search is complete, and violates nothing.
 //   - The properties also hold with the durations; see [inquiry].
 //   - A proof extends the invariants to any number of clients; see [generalization].
 //   - Exact searches with up to three clients do not get stuck; see [generalization.confirmLiveness].
-func reachVerdict(ctx context.Context, c *verdictCheck, s searchSettings, extent verdictExtent) (*checker.Result, error) {
+func Reach(ctx context.Context, c *Check, s Settings, extent Extent) (*checker.Result, error) {
 	res, err := c.reachForOneSize(ctx, s, extent)
 	if err != nil || c.Request.AnyClients == "" || res.PlainTypes != nil {
 		return res, err
@@ -34,8 +36,8 @@ func reachVerdict(ctx context.Context, c *verdictCheck, s searchSettings, extent
 	return c.generalize(ctx, res, s, extent)
 }
 
-// reachForOneSize is [reachVerdict] with the number of clients that the check's model has.
-func (c *verdictCheck) reachForOneSize(ctx context.Context, s searchSettings, extent verdictExtent) (*checker.Result, error) {
+// reachForOneSize is [Reach] with the number of clients that the check's model has.
+func (c *Check) reachForOneSize(ctx context.Context, s Settings, extent Extent) (*checker.Result, error) {
 	own, err := c.Run(ctx, s)
 	if err != nil {
 		return nil, err
@@ -43,7 +45,7 @@ func (c *verdictCheck) reachForOneSize(ctx context.Context, s searchSettings, ex
 	if own.PlainTypes != nil { // no further search could decide more
 		return own, nil
 	}
-	if extent == worstHarm {
+	if extent == WorstHarm {
 		if own, err = c.ruleOutDataLoss(ctx, own, s); err != nil {
 			return nil, err
 		}
@@ -53,7 +55,7 @@ func (c *verdictCheck) reachForOneSize(ctx context.Context, s searchSettings, ex
 		return nil, err
 	}
 	res, _ := report.Decide(evidence)
-	if extent == firstHarm {
+	if extent == FirstHarm {
 		return res, nil
 	}
 
@@ -70,7 +72,7 @@ func (c *verdictCheck) reachForOneSize(ctx context.Context, s searchSettings, ex
 }
 
 // evidence returns the evidence that holds only the result of the check's own search.
-func (c *verdictCheck) evidence(own *checker.Result) report.Evidence {
+func (c *Check) evidence(own *checker.Result) report.Evidence {
 	return report.Evidence{Model: report.Model{File: c.File}, Own: own}
 }
 

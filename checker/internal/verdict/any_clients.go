@@ -1,4 +1,4 @@
-package verify
+package verdict
 
 import (
 	"cmp"
@@ -33,8 +33,8 @@ const fewestTimedClients, mostTimedClients = 2, 3
 // [report.Decide], a proof is a search with more runs than the request, and one size a search with fewer.
 type generalization struct {
 	report.Evidence
-	check    *verdictCheck
-	settings searchSettings
+	check    *Check
+	settings Settings
 
 	sizes    map[*checker.Result]int // the number of clients in each exact search
 	exact    map[int]*checker.Result // the searches beside the default one, by number of clients
@@ -50,7 +50,7 @@ type generalization struct {
 }
 
 // generalize decides a request with AnyClients. own is its result for the default number.
-func (c *verdictCheck) generalize(ctx context.Context, own *checker.Result, s searchSettings, extent verdictExtent) (*checker.Result, error) {
+func (c *Check) generalize(ctx context.Context, own *checker.Result, s Settings, extent Extent) (*checker.Result, error) {
 	g := &generalization{Evidence: c.evidence(awaitingProof(own)), check: c, settings: s}
 	g.MustHold = c.Request.MustHold
 	g.sizes = map[*checker.Result]int{g.Own: c.Clients.Default}
@@ -67,7 +67,7 @@ func (c *verdictCheck) generalize(ctx context.Context, own *checker.Result, s se
 		g.stopped = own.Limit
 		return g.result(), nil
 	}
-	if own.Verdict == checker.Unsafe && extent == firstHarm {
+	if own.Verdict == checker.Unsafe && extent == FirstHarm {
 		return g.result(), nil
 	}
 
@@ -83,9 +83,9 @@ func (c *verdictCheck) generalize(ctx context.Context, own *checker.Result, s se
 	return g.withFewestClients(ctx, g.result())
 }
 
-// clientsTriedWithDefaults returns the most clients with which a model's default durations were searched,
+// ClientsTriedWithDefaults returns the most clients with which a model's default durations were searched,
 // if the proof of a result ignores those. Otherwise it returns 0.
-func clientsTriedWithDefaults(c *verdictCheck, res *checker.Result) int {
+func ClientsTriedWithDefaults(c *Check, res *checker.Result) int {
 	if res.Proof.Views == 0 || !c.proofIgnoresDefaults(res) {
 		return 0
 	}
@@ -94,7 +94,7 @@ func clientsTriedWithDefaults(c *verdictCheck, res *checker.Result) int {
 
 // proofIgnoresDefaults reports whether a model's default durations allow runs that the proof of an
 // untimed result lacks.
-func (c *verdictCheck) proofIgnoresDefaults(res *checker.Result) bool {
+func (c *Check) proofIgnoresDefaults(res *checker.Result) bool {
 	neededTimedSearch := res.Durations == checker.DurationsChecked || res.Durations == checker.DurationsUntested
 	return neededTimedSearch && c.Durations == report.BestEffort
 }
@@ -341,14 +341,14 @@ func (g *generalization) addSearch(res *checker.Result, n int) (refuted bool) {
 }
 
 // limitedTo returns the request's settings with another limit on states.
-func (g *generalization) limitedTo(maxStates int64) searchSettings {
+func (g *generalization) limitedTo(maxStates int64) Settings {
 	s := g.settings
 	s.MaxStates = maxStates
 	return s
 }
 
 // search checks the request with n clients. It returns nil if the model does not exist in that size.
-func (g *generalization) search(ctx context.Context, n int, s searchSettings) (*checker.Result, error) {
+func (g *generalization) search(ctx context.Context, n int, s Settings) (*checker.Result, error) {
 	exact, err := g.check.WithClients(n)
 	if err != nil {
 		return nil, nil
@@ -356,9 +356,9 @@ func (g *generalization) search(ctx context.Context, n int, s searchSettings) (*
 	s.Strict = false
 
 	// A table has a cell for each fault alone. Other checks try those if all together are too many.
-	extent := worstHarm
+	extent := WorstHarm
 	if s.InTable {
-		extent = firstHarm
+		extent = FirstHarm
 	}
 	res, err := exact.reachForOneSize(ctx, s, extent)
 	for plain := exact.WithPlainTokens(err); plain != nil; plain = plain.WithPlainTokens(err) {

@@ -1,4 +1,4 @@
-package verify
+package verdict
 
 import (
 	"context"
@@ -8,9 +8,9 @@ import (
 	"lockcheck/checker/request"
 )
 
-// A verdictCheck is a planned request, as far as its verdict depends on it.
-type verdictCheck struct {
-	verdictEngine
+// A Check is a planned request, as far as its verdict depends on it.
+type Check struct {
+	Engine
 
 	Request    request.Request
 	File       string   // of the model, without its folder
@@ -27,11 +27,11 @@ type verdictCheck struct {
 	// IsCell says that the check is one of many, like the cells of a table.
 	IsCell bool
 	// Clients is set only if the request has AnyClients.
-	Clients verdictClients
+	Clients Clients
 }
 
-// verdictClients describes the clients of a request for any number of them.
-type verdictClients struct {
+// Clients describes the clients of a request for any number of them.
+type Clients struct {
 	Default  int    // the number in the check's own search, or 0 if it is unknown
 	Most     int    // that a counterexample may have
 	Type     string // their type in the model
@@ -39,18 +39,18 @@ type verdictClients struct {
 	HasFlag  bool   // a parameter sets it
 }
 
-// A verdictEngine runs single searches of one check, and plans its variants. It decides nothing.
-type verdictEngine interface {
+// An Engine runs single searches of one check, and plans its variants. It decides nothing.
+type Engine interface {
 	// Run searches the check as it is.
-	Run(context.Context, searchSettings) (*checker.Result, error)
+	Run(context.Context, Settings) (*checker.Result, error)
 	// RunWithoutStalls searches a coarser model, which has every run of the check and more. It returns
 	// nil if there is no such model.
-	RunWithoutStalls(ctx context.Context, invariants []string, s searchSettings) (*checker.Result, error)
+	RunWithoutStalls(ctx context.Context, invariants []string, s Settings) (*checker.Result, error)
 	// RunUnderFault searches with only one fault, until the first violation. That counts only if its
 	// trace is also a run of the check itself, and is otherwise undecided.
 	RunUnderFault(ctx context.Context, fault string, invariants []string, maxStates int64) (*checker.Result, error)
 	// Prove attempts a proof for any number of clients. Its result is SAFE or INCOMPLETE.
-	Prove(ctx context.Context, invariants []string, s searchSettings) (*checker.Result, error)
+	Prove(ctx context.Context, invariants []string, s Settings) (*checker.Result, error)
 	// Attribute records in a result which of the user's flags causes its violation, if one does.
 	Attribute(context.Context, *checker.Result) error
 	// CoversAllDurations reports whether the untimed search has every run of a timed one already.
@@ -58,27 +58,27 @@ type verdictEngine interface {
 
 	// Timed returns the check with its durations, or nil if none of its properties has a timed form.
 	// The searches of one that is only for advice skip the cross-check.
-	Timed(forAdvice bool) (*verdictCheck, error)
+	Timed(forAdvice bool) (*Check, error)
 	// ForAllDurations returns an untimed check that has every run of this one with any durations, or nil.
-	ForAllDurations() *verdictCheck
+	ForAllDurations() *Check
 	// WithFaults returns the check with other faults, as --faults takes them.
-	WithFaults(list string) (*verdictCheck, error)
+	WithFaults(list string) (*Check, error)
 	// WithClients returns the check for exactly n clients, as a cell.
-	WithClients(n int) (*verdictCheck, error)
+	WithClients(n int) (*Check, error)
 	// WithPlainTokens returns the check with plain numbers as tokens, if a search has failed because
 	// the model issues a token below a live one. Otherwise it returns nil.
-	WithPlainTokens(failed error) *verdictCheck
+	WithPlainTokens(failed error) *Check
 }
 
-// searchSettings are the arguments of one search. A plan says what is checked, and is the same for
+// Settings are the arguments of one search. A check says what is checked, and is the same for
 // all of its searches.
-type searchSettings struct {
-	Limits
+type Settings struct {
+	request.Limits
 
-	task     string          // names the search in its progress, in place of the plan's label
-	noTraces bool            // only the decisions are needed
-	sliced   bool            // slice from the first state on, and not only once the search is large
-	awaited  []string        // properties that even a quick search must decide
-	until    []string        // stop once all of these properties are violated
-	cluster  checker.Cluster // nil for a search on this machine
+	Task     string          // names the search in its progress, in place of the check's Task
+	NoTraces bool            // only the decisions are needed
+	Sliced   bool            // slice from the first state on, and not only once the search is large
+	Awaited  []string        // properties that even a quick search must decide
+	Until    []string        // stop once all of these properties are violated
+	Cluster  checker.Cluster // nil for a search on this machine
 }

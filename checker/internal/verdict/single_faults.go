@@ -1,4 +1,4 @@
-package verify
+package verdict
 
 import (
 	"cmp"
@@ -19,7 +19,7 @@ const singleFaultStates, singleFaultZones = 2_000_000, 100_000
 
 // withSingleFaults returns own with the data loss that one of the check's faults shows, if any.
 // maxStates is the limit of the search that gave own.
-func (c *verdictCheck) withSingleFaults(ctx context.Context, own *checker.Result, maxStates int64) (*checker.Result, error) {
+func (c *Check) withSingleFaults(ctx context.Context, own *checker.Result, maxStates int64) (*checker.Result, error) {
 	undecided := undecidedDataLoss(own)
 	if undecided == nil || !c.triesSingleFaults(own) {
 		return own, nil
@@ -70,7 +70,7 @@ func undecidedDataLoss(res *checker.Result) (undecided []string) {
 // triesSingleFaults reports whether a search stopped at a size, so that one with fewer faults may get
 // further. A check that has found no violation within the user's --max-states stays INCOMPLETE, which
 // a suite may expect.
-func (c *verdictCheck) triesSingleFaults(own *checker.Result) bool {
+func (c *Check) triesSingleFaults(own *checker.Result) bool {
 	req := &c.Request
 	wantsShortest := req.AllShortest || req.Next > 0
 	if req.Prove || req.Fair || wantsShortest {

@@ -1,4 +1,4 @@
-package verify
+package verdict
 
 import (
 	"cmp"
@@ -15,22 +15,22 @@ import (
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
 // away for a whole lease. This file gathers the evidence on that, for [report.Decide].
 
-// holdToDurations returns the evidence for a verdict with the durations. own is the result of the
+// HoldToDurations returns the evidence for a verdict with the durations. own is the result of the
 // check's search with s. After an error, which is a bug in lockcheck, it holds what is known so far.
-func holdToDurations(ctx context.Context, c *verdictCheck, own *checker.Result, s searchSettings) (report.Evidence, error) {
+func HoldToDurations(ctx context.Context, c *Check, own *checker.Result, s Settings) (report.Evidence, error) {
 	return c.inquire(ctx, own, s, verdictSteps())
 }
 
-// holdAdviceToDurations is [holdToDurations] for a search of the advice, which has a budget.
-func holdAdviceToDurations(ctx context.Context, c *verdictCheck, own *checker.Result, s searchSettings) (report.Evidence, error) {
+// HoldAdviceToDurations is [HoldToDurations] for a search of the advice, which has a budget.
+func HoldAdviceToDurations(ctx context.Context, c *Check, own *checker.Result, s Settings) (report.Evidence, error) {
 	return c.inquire(ctx, own, s, adviceSteps())
 }
 
-// isQuicklySafe reports whether a small search within these limits shows a timed check to be SAFE.
-func isQuicklySafe(ctx context.Context, timed *verdictCheck, l Limits) bool {
+// IsQuicklySafe reports whether a small search within these limits shows a timed check to be SAFE.
+func IsQuicklySafe(ctx context.Context, timed *Check, l request.Limits) bool {
 	l = quickLimits(l)
 	l.First = true
-	res, err := timed.Run(ctx, searchSettings{Limits: l})
+	res, err := timed.Run(ctx, Settings{Limits: l})
 	return err == nil && res.Verdict == checker.Safe
 }
 
@@ -38,9 +38,9 @@ func isQuicklySafe(ctx context.Context, timed *verdictCheck, l Limits) bool {
 // a complete timed search, or an untimed one that has the runs of all durations.
 type inquiry struct {
 	report.Evidence
-	check    *verdictCheck
-	settings searchSettings // from which those of each search are derived
-	timed    *verdictCheck  // nil until a step needs it
+	check    *Check
+	settings Settings // from which those of each search are derived
+	timed    *Check   // nil until a step needs it
 	// exceedsQuick says that the quick timed search ran out of states.
 	exceedsQuick bool
 }
@@ -60,11 +60,11 @@ func adviceSteps() []step {
 
 // inquire returns the evidence for a verdict. own is the result of the check's search with s. It
 // takes the steps in order, until no search with the durations could change the result.
-func (c *verdictCheck) inquire(ctx context.Context, own *checker.Result, s searchSettings, steps []step) (report.Evidence, error) {
+func (c *Check) inquire(ctx context.Context, own *checker.Result, s Settings, steps []step) (report.Evidence, error) {
 	// These belong to the check's own search.
 	s.Strict = false
 	s.RunDir, s.Resume = "", false
-	s.cluster = nil
+	s.Cluster = nil
 	s.AllShortest, s.Next = false, 0
 
 	in := &inquiry{Evidence: c.evidence(own), check: c, settings: s}
@@ -105,7 +105,7 @@ func (in *inquiry) addTimed(res *checker.Result, err error) error {
 
 // searchQuickly runs a small timed search, which decides most requests.
 func (in *inquiry) searchQuickly(ctx context.Context) error {
-	forAdvice := in.settings.noTraces
+	forAdvice := in.settings.NoTraces
 	timed, err := in.check.Timed(forAdvice)
 	if err != nil {
 		return in.addTimed(nil, err)
@@ -122,9 +122,9 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 }
 
 // timedSettings returns the settings of a search of in.timed.
-func (in *inquiry) timedSettings(l Limits) searchSettings {
+func (in *inquiry) timedSettings(l request.Limits) Settings {
 	task := cmp.Or(in.check.Task, "--timing bounded")
-	return searchSettings{Limits: l, task: task, noTraces: in.settings.noTraces, awaited: in.awaited()}
+	return Settings{Limits: l, Task: task, NoTraces: in.settings.NoTraces, Awaited: in.awaited()}
 }
 
 // awaited returns the properties that the timed search must decide even after another violation.
@@ -142,7 +142,7 @@ func (in *inquiry) awaited() (names []string) {
 }
 
 // quickLimits lowers limits to those of a small timed search.
-func quickLimits(l Limits) Limits {
+func quickLimits(l request.Limits) request.Limits {
 	l.MaxStates = min(cmp.Or(l.MaxStates, request.QuickZones), request.QuickZones)
 	l.Strict = false
 	return l
@@ -184,8 +184,8 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 	s.First = in.Own.Verdict != checker.Unsafe // after an UNSAFE, it must get past the known violation
 	s.Headline = true
 	s.Quick, s.Selected = false, false
-	s.noTraces = true
-	s.sliced = s.sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
+	s.NoTraces = true
+	s.Sliced = s.Sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
 	res, err := q.Run(ctx, s)
 	if err != nil {
 		return probe.Bug(err)
@@ -254,7 +254,7 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 		if err != nil {
 			continue
 		}
-		res, err := q.Run(ctx, searchSettings{Limits: l, task: cmp.Or(in.check.Task, "--timing bounded --faults "+faults)})
+		res, err := q.Run(ctx, Settings{Limits: l, Task: cmp.Or(in.check.Task, "--timing bounded --faults "+faults)})
 		if err != nil {
 			continue
 		}

@@ -1,4 +1,4 @@
-package verify
+package verdict
 
 import (
 	"cmp"
@@ -78,7 +78,7 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 }
 
 // searchLiveness searches two and three clients, as far as the model has those sizes.
-func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, need report.Need) error {
+func (g *generalization) searchLiveness(ctx context.Context, s Settings, need report.Need) error {
 	for n := 2; n <= min(livenessClients, g.check.Clients.Most); n++ {
 		if n == g.check.Clients.Default || g.livenessGoals() == nil {
 			continue
@@ -92,7 +92,7 @@ func (g *generalization) searchLiveness(ctx context.Context, s searchSettings, n
 
 // searchLivenessWith decides with n clients whether the lock can get stuck. Unless the search is
 // required, it may give up at its limit on states.
-func (g *generalization) searchLivenessWith(ctx context.Context, n int, s searchSettings, need report.Need) (err error) {
+func (g *generalization) searchLivenessWith(ctx context.Context, n int, s Settings, need report.Need) (err error) {
 	goals := g.livenessGoals()
 	decides := func(res *checker.Result) bool {
 		isUndecided := func(name string) bool { return answerOf(res).Decision(name) == checker.Undecided }
