@@ -83,9 +83,10 @@ func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.Property
 	defer cancel()
 
 	p = p.PlanOf(r)
-	example, err := advice.Example(ctx, p.subject(), r, p.scheduledExample)
+	scheduled := func() *checker.PropertyResult { return scheduledExample(p.config()) }
+	example, err := advice.Example(ctx, p.subject(), r, scheduled)
 	if example != nil {
-		p.offerTimers(r, example.Trace)
+		offerTimers(p.config(), r, example.Trace)
 	}
 	return example, err
 }

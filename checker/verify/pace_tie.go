@@ -13,21 +13,21 @@ import (
 // run then seems to need that coincidence, and looks the same before and after the real bug is fixed.
 
 // tieFinder returns the finder for a trace that violates a property, or nil if it is not of this model.
-func (p *Plan) tieFinder(property string, t *checker.Trace) *naive.TieFinder {
-	run, err := t.Replay(p.Model, p.Ranks)
+func (c pacedCheck) tieFinder(property string, t *checker.Trace) *naive.TieFinder {
+	run, err := t.Replay(c.Model, c.Ranks)
 	if err != nil {
 		return nil
 	}
 	violates := func(other *naive.Run) bool {
-		judge := p.NewJudge()
+		judge := c.newJudge()
 		return slices.Contains(judge.Broken(other), judge.Row(property))
 	}
-	return &naive.TieFinder{Run: run, Delay: p.Settings.Delay, Violates: violates}
+	return &naive.TieFinder{Run: run, Delay: c.Settings.Delay, Violates: violates}
 }
 
 // withoutTies returns a counterexample with times that need no tie, or nil if it finds none.
-func (p *Plan) withoutTies(property string, t *checker.Trace) *checker.Trace {
-	finder := p.tieFinder(property, t)
+func (c pacedCheck) withoutTies(property string, t *checker.Trace) *checker.Trace {
+	finder := c.tieFinder(property, t)
 	if finder == nil {
 		return nil
 	}
@@ -39,8 +39,8 @@ func (p *Plan) withoutTies(property string, t *checker.Trace) *checker.Trace {
 	return &untied
 }
 
-func (p *Plan) tieOf(violation *checker.PropertyResult) *naive.Tie {
-	finder := p.tieFinder(violation.Name, violation.Trace)
+func (c pacedCheck) tieOf(violation *checker.PropertyResult) *naive.Tie {
+	finder := c.tieFinder(violation.Name, violation.Trace)
 	if finder == nil {
 		return nil
 	}
@@ -48,15 +48,15 @@ func (p *Plan) tieOf(violation *checker.PropertyResult) *naive.Tie {
 }
 
 // noteTie names a tie that remains in the run that a report shows.
-func (p *Plan) noteTie(r *report.Report) {
+func (c pacedCheck) noteTie(r *report.Report) {
 	violation := r.Violation()
-	if violation == nil || !canPace(violation.Trace) || p.Request.Cover != "" || p.Request.HasRequirements() {
+	if violation == nil || !canPace(violation.Trace) || c.Asked.Cover != "" || c.Asked.HasRequirements() {
 		return
 	}
-	if p.tieOf(violation) == nil { // pacing costs more, and adds no tie
+	if c.tieOf(violation) == nil { // pacing costs more, and adds no tie
 		return
 	}
-	tie := p.tieOf(r.Paced(violation))
+	tie := c.tieOf(r.Paced(violation))
 	if tie == nil {
 		return
 	}

@@ -20,13 +20,7 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	config := p.config()
 	config.HarmlessJump = p.jumpIsHarmless(ctx, res)
 	caveat.Apply(ctx, config, r)
-	for _, q := range res.Properties {
-		p.offerTimers(r, q.Trace)
-	}
-	if r.Timers != nil {
-		r.Pace = p.pacer()
-		p.noteTie(r)
-	}
+	addPacing(p.config(), r)
 	r.Alternatives = p.alternatives(res)
 	if v := r.Violation(); v != nil && v.CausedBy != "" {
 		r.Notes = append(r.Notes, v.Name+" holds without "+v.CausedBy)

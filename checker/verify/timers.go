@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/relevance"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -16,13 +17,18 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// This file gives pictures what a trace alone does not say.
+// A pacedCheck is the check whose runs are timed.
+type pacedCheck struct{ *subject.Config }
+
+func (c pacedCheck) newJudge() *checker.Judge {
+	return checker.NewRunJudge(c.Properties, c.TraceOptions())
+}
 
 // offerTimers sets r.Timers if a trace of r can be drawn on a time axis. A suite keeps many
 // reports whose traces have no steps, and those must not keep their models alive.
-func (p *Plan) offerTimers(r *report.Report, t *checker.Trace) {
+func offerTimers(config *subject.Config, r *report.Report, t *checker.Trace) {
 	if takesTime(t) {
-		r.Timers = p.timers
+		r.Timers = pacedCheck{config}.timers
 	}
 }
 
@@ -38,22 +44,22 @@ func takesTime(t *checker.Trace) bool {
 
 // timers replays a timed trace, and returns the leases, faults and other waits that a picture draws
 // on its time axis. It implements [report.Report.Timers].
-func (p *Plan) timers(t *checker.Trace) []report.Timer {
+func (c pacedCheck) timers(t *checker.Trace) []report.Timer {
 	if !takesTime(t) {
 		return nil
 	}
-	run, err := t.Replay(p.Model, p.Ranks)
+	run, err := t.Replay(c.Model, c.Ranks)
 	if err != nil { // it is not a trace of this model
 		return nil
 	}
 
-	expiries := roles.Rules(p.Model, "expire")
-	renewals := renewalRules(p.Model, expiries)
-	interval := p.renewalInterval(renewals)
+	expiries := roles.Rules(c.Model, "expire")
+	renewals := renewalRules(c.Model, expiries)
+	interval := c.renewalInterval(renewals)
 
 	timers := []report.Timer{}
 	for _, clock := range run.Timers() {
-		timer := p.describeTimer(clock)
+		timer := c.describeTimer(clock)
 		expires := slices.Contains(expiries, clock.Rule)
 		switch {
 		case clock.EndsFault && timer.Actor == "" && !expires:
@@ -62,19 +68,19 @@ func (p *Plan) timers(t *checker.Trace) []report.Timer {
 			continue
 		case !hasLength(timer):
 			continue
-		case expires && p.waitsForLease(clock.Rule):
+		case expires && c.waitsForLease(clock.Rule):
 			timer.Kind = report.LeaseTimer
 			timer.Renewal = interval
 		}
-		timer.Settings = p.settingsOf(clock.Rule)
+		timer.Settings = c.settingsOf(clock.Rule)
 		timers = append(timers, timer)
 	}
 	return timers
 }
 
 // describeTimer converts a clock of the interpreter to a timer of no special kind, with its bounds.
-func (p *Plan) describeTimer(clock naive.Timer) report.Timer {
-	delay := p.Settings.Delay(clock.Rule)
+func (c pacedCheck) describeTimer(clock naive.Timer) report.Timer {
+	delay := c.Settings.Delay(clock.Rule)
 	return report.Timer{
 		Kind:      report.OtherTimer,
 		Rule:      clock.Rule.Title,
@@ -98,8 +104,8 @@ func hasLength(timer report.Timer) bool {
 
 // waitsForLease reports whether an expiry is timed by the lease, and not by a lock-delay, say.
 // If no duration has the role of the lease, every expiry counts.
-func (p *Plan) waitsForLease(expiry *syntax.Rule) bool {
-	lease := roles.DurationFlag(p.Model, "lease")
+func (c pacedCheck) waitsForLease(expiry *syntax.Rule) bool {
+	lease := roles.DurationFlag(c.Model, "lease")
 	return lease == "" || slices.Contains(durationsOf(expiry), lease)
 }
 
@@ -121,17 +127,17 @@ func renewalRules(m *syntax.Model, expiries []*syntax.Rule) (renewals []*syntax.
 	return renewals
 }
 
-// renewalInterval returns the upper bound of the first renewal rule that the plan uses, or else
+// renewalInterval returns the upper bound of the first renewal rule that the check uses, or else
 // the interval that a result names. It returns nil if the lock does not renew.
-func (p *Plan) renewalInterval(renewals []*syntax.Rule) *big.Rat {
+func (c pacedCheck) renewalInterval(renewals []*syntax.Rule) *big.Rat {
 	for _, rule := range renewals {
-		latest := p.Settings.Delay(rule).Latest
-		if latest != nil && latest.Sign() > 0 && p.usesDelayOf(rule) {
+		latest := c.Settings.Delay(rule).Latest
+		if latest != nil && latest.Sign() > 0 && c.usesDelayOf(rule) {
 			return latest
 		}
 	}
 
-	renewal := caveat.Renewal(p.config())
+	renewal := caveat.Renewal(c.Config)
 	if renewal == nil {
 		return nil
 	}
@@ -144,12 +150,12 @@ func (p *Plan) renewalInterval(renewals []*syntax.Rule) *big.Rat {
 
 // usesDelayOf reports whether the first duration in a rule's delay affects the check. It does not if
 // the parameters switch the rule off. A delay without durations counts as used.
-func (p *Plan) usesDelayOf(rule *syntax.Rule) bool {
+func (c pacedCheck) usesDelayOf(rule *syntax.Rule) bool {
 	flags := durationsOf(rule)
 	if flags == nil {
 		return true
 	}
-	used := relevance.UsedDurations(p.config())
+	used := relevance.UsedDurations(c.Config)
 	return slices.ContainsFunc(used, func(d murphi.DurationSetting) bool { return d.Flag == flags[0] })
 }
 
@@ -187,9 +193,9 @@ func durationsOf(rule *syntax.Rule) (flags []string) {
 }
 
 // settingsOf returns the durations and rates in a rule's delay that are not zero, to label its timer.
-func (p *Plan) settingsOf(rule *syntax.Rule) (all []report.TimerSetting) {
+func (c pacedCheck) settingsOf(rule *syntax.Rule) (all []report.TimerSetting) {
 	for _, flag := range durationsOf(rule) {
-		duration, declared := p.config().DurationOf(flag)
+		duration, declared := c.DurationOf(flag)
 		if !declared || duration.Value.Sign() <= 0 {
 			continue
 		}

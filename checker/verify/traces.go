@@ -60,7 +60,7 @@ func (p *Plan) MostSevere(judge *checker.Judge, rows []int) int {
 func (p *Plan) TraceReport(judge *checker.Judge, t *checker.Trace, row int, origin report.Origin) *report.Report {
 	r := p.Report()
 	r.Origin = origin
-	p.offerTimers(r, t)
+	offerTimers(p.config(), r, t)
 	if row < 0 {
 		r.Run = t
 		r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitOneRun}}
