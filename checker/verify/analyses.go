@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/exposure"
+	"lockcheck/checker/internal/advice/pacing"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
@@ -83,10 +84,10 @@ func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.Property
 	defer cancel()
 
 	p = p.PlanOf(r)
-	scheduled := func() *checker.PropertyResult { return scheduledExample(p.config()) }
+	scheduled := func() *checker.PropertyResult { return pacing.ScheduledExample(p.config()) }
 	example, err := advice.Example(ctx, p.subject(), r, scheduled)
 	if example != nil {
-		offerTimers(p.config(), r, example.Trace)
+		pacing.OfferTimers(p.config(), r, example.Trace)
 	}
 	return example, err
 }

@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/pacing"
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
@@ -20,7 +21,7 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	config := p.config()
 	config.HarmlessJump = p.jumpIsHarmless(ctx, res)
 	caveat.Apply(ctx, config, r)
-	addPacing(p.config(), r)
+	pacing.Add(p.config(), r)
 	r.Alternatives = p.alternatives(res)
 	if v := r.Violation(); v != nil && v.CausedBy != "" {
 		r.Notes = append(r.Notes, v.Name+" holds without "+v.CausedBy)

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/pacing"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 )
@@ -60,7 +61,7 @@ func (p *Plan) MostSevere(judge *checker.Judge, rows []int) int {
 func (p *Plan) TraceReport(judge *checker.Judge, t *checker.Trace, row int, origin report.Origin) *report.Report {
 	r := p.Report()
 	r.Origin = origin
-	offerTimers(p.config(), r, t)
+	pacing.OfferTimers(p.config(), r, t)
 	if row < 0 {
 		r.Run = t
 		r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitOneRun}}

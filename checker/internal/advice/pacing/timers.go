@@ -1,4 +1,4 @@
-package verify
+package pacing
 
 import (
 	"math/big"
@@ -17,18 +17,18 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// A pacedCheck is the check whose runs are timed.
-type pacedCheck struct{ *subject.Config }
+// A check is the configuration whose runs are paced.
+type check struct{ *subject.Config }
 
-func (c pacedCheck) newJudge() *checker.Judge {
+func (c check) newJudge() *checker.Judge {
 	return checker.NewRunJudge(c.Properties, c.TraceOptions())
 }
 
-// offerTimers sets r.Timers if a trace of r can be drawn on a time axis. A suite keeps many
+// OfferTimers sets r.Timers if a trace of r can be drawn on a time axis. A suite keeps many
 // reports whose traces have no steps, and those must not keep their models alive.
-func offerTimers(config *subject.Config, r *report.Report, t *checker.Trace) {
+func OfferTimers(config *subject.Config, r *report.Report, t *checker.Trace) {
 	if takesTime(t) {
-		r.Timers = pacedCheck{config}.timers
+		r.Timers = check{config}.timers
 	}
 }
 
@@ -44,7 +44,7 @@ func takesTime(t *checker.Trace) bool {
 
 // timers replays a timed trace, and returns the leases, faults and other waits that a picture draws
 // on its time axis. It implements [report.Report.Timers].
-func (c pacedCheck) timers(t *checker.Trace) []report.Timer {
+func (c check) timers(t *checker.Trace) []report.Timer {
 	if !takesTime(t) {
 		return nil
 	}
@@ -79,7 +79,7 @@ func (c pacedCheck) timers(t *checker.Trace) []report.Timer {
 }
 
 // describeTimer converts a clock of the interpreter to a timer of no special kind, with its bounds.
-func (c pacedCheck) describeTimer(clock naive.Timer) report.Timer {
+func (c check) describeTimer(clock naive.Timer) report.Timer {
 	delay := c.Settings.Delay(clock.Rule)
 	return report.Timer{
 		Kind:      report.OtherTimer,
@@ -104,7 +104,7 @@ func hasLength(timer report.Timer) bool {
 
 // waitsForLease reports whether an expiry is timed by the lease, and not by a lock-delay, say.
 // If no duration has the role of the lease, every expiry counts.
-func (c pacedCheck) waitsForLease(expiry *syntax.Rule) bool {
+func (c check) waitsForLease(expiry *syntax.Rule) bool {
 	lease := roles.DurationFlag(c.Model, "lease")
 	return lease == "" || slices.Contains(durationsOf(expiry), lease)
 }
@@ -129,7 +129,7 @@ func renewalRules(m *syntax.Model, expiries []*syntax.Rule) (renewals []*syntax.
 
 // renewalInterval returns the upper bound of the first renewal rule that the check uses, or else
 // the interval that a result names. It returns nil if the lock does not renew.
-func (c pacedCheck) renewalInterval(renewals []*syntax.Rule) *big.Rat {
+func (c check) renewalInterval(renewals []*syntax.Rule) *big.Rat {
 	for _, rule := range renewals {
 		latest := c.Settings.Delay(rule).Latest
 		if latest != nil && latest.Sign() > 0 && c.usesDelayOf(rule) {
@@ -150,7 +150,7 @@ func (c pacedCheck) renewalInterval(renewals []*syntax.Rule) *big.Rat {
 
 // usesDelayOf reports whether the first duration in a rule's delay affects the check. It does not if
 // the parameters switch the rule off. A delay without durations counts as used.
-func (c pacedCheck) usesDelayOf(rule *syntax.Rule) bool {
+func (c check) usesDelayOf(rule *syntax.Rule) bool {
 	flags := durationsOf(rule)
 	if flags == nil {
 		return true
@@ -193,7 +193,7 @@ func durationsOf(rule *syntax.Rule) (flags []string) {
 }
 
 // settingsOf returns the durations and rates in a rule's delay that are not zero, to label its timer.
-func (c pacedCheck) settingsOf(rule *syntax.Rule) (all []report.TimerSetting) {
+func (c check) settingsOf(rule *syntax.Rule) (all []report.TimerSetting) {
 	for _, flag := range durationsOf(rule) {
 		duration, declared := c.DurationOf(flag)
 		if !declared || duration.Value.Sign() <= 0 {

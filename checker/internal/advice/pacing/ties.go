@@ -1,4 +1,4 @@
-package verify
+package pacing
 
 import (
 	"cmp"
@@ -13,7 +13,7 @@ import (
 // run then seems to need that coincidence, and looks the same before and after the real bug is fixed.
 
 // tieFinder returns the finder for a trace that violates a property, or nil if it is not of this model.
-func (c pacedCheck) tieFinder(property string, t *checker.Trace) *naive.TieFinder {
+func (c check) tieFinder(property string, t *checker.Trace) *naive.TieFinder {
 	run, err := t.Replay(c.Model, c.Ranks)
 	if err != nil {
 		return nil
@@ -26,7 +26,7 @@ func (c pacedCheck) tieFinder(property string, t *checker.Trace) *naive.TieFinde
 }
 
 // withoutTies returns a counterexample with times that need no tie, or nil if it finds none.
-func (c pacedCheck) withoutTies(property string, t *checker.Trace) *checker.Trace {
+func (c check) withoutTies(property string, t *checker.Trace) *checker.Trace {
 	finder := c.tieFinder(property, t)
 	if finder == nil {
 		return nil
@@ -39,7 +39,7 @@ func (c pacedCheck) withoutTies(property string, t *checker.Trace) *checker.Trac
 	return &untied
 }
 
-func (c pacedCheck) tieOf(violation *checker.PropertyResult) *naive.Tie {
+func (c check) tieOf(violation *checker.PropertyResult) *naive.Tie {
 	finder := c.tieFinder(violation.Name, violation.Trace)
 	if finder == nil {
 		return nil
@@ -48,7 +48,7 @@ func (c pacedCheck) tieOf(violation *checker.PropertyResult) *naive.Tie {
 }
 
 // noteTie names a tie that remains in the run that a report shows.
-func (c pacedCheck) noteTie(r *report.Report) {
+func (c check) noteTie(r *report.Report) {
 	violation := r.Violation()
 	if violation == nil || !canPace(violation.Trace) || c.Asked.Cover != "" || c.Asked.HasRequirements() {
 		return

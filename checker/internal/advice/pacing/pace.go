@@ -1,4 +1,6 @@
-package verify
+// Package pacing gives pictures what a timed trace alone does not say: its timers, and times that are
+// easy to read.
+package pacing
 
 import (
 	"math/big"
@@ -21,20 +23,20 @@ const maxPacedSteps = 60
 
 func canPace(t *checker.Trace) bool { return takesTime(t) && len(t.Steps) <= maxPacedSteps }
 
-// addPacing lets a report draw its timed traces on a time axis, and choose readable times for them.
-func addPacing(config *subject.Config, r *report.Report) {
+// Add lets a report draw its timed traces on a time axis, and choose readable times for them.
+func Add(config *subject.Config, r *report.Report) {
 	for _, q := range r.Result.Properties {
-		offerTimers(config, r, q.Trace)
+		OfferTimers(config, r, q.Trace)
 	}
 	if r.Timers != nil {
-		c := pacedCheck{config}
+		c := check{config}
 		r.Pace = c.pacer()
 		c.noteTie(r)
 	}
 }
 
 // pacer returns [report.Report.Pace], which caches its traces.
-func (c pacedCheck) pacer() func(*checker.PropertyResult) *checker.Trace {
+func (c check) pacer() func(*checker.PropertyResult) *checker.Trace {
 	var paced sync.Map
 	return func(q *checker.PropertyResult) *checker.Trace {
 		if t, ok := paced.Load(q.Trace); ok {
@@ -49,7 +51,7 @@ func (c pacedCheck) pacer() func(*checker.PropertyResult) *checker.Trace {
 // pace returns a counterexample whose times are easy to read. It prefers the schedule that the
 // studio plays, and otherwise stretches the violation's own trace. The interpreter confirms either run.
 // If it can, it avoids a tie between two timers.
-func (c pacedCheck) pace(violation *checker.PropertyResult) *checker.Trace {
+func (c check) pace(violation *checker.PropertyResult) *checker.Trace {
 	if !canPace(violation.Trace) {
 		return violation.Trace
 	}
@@ -67,7 +69,7 @@ func (c pacedCheck) pace(violation *checker.PropertyResult) *checker.Trace {
 
 // scheduledViolation returns the studio's schedule for a counterexample's only fault. It returns nil
 // if there is no such schedule, or if that does not violate the same property.
-func (c pacedCheck) scheduledViolation(violation *checker.PropertyResult) *checker.Trace {
+func (c check) scheduledViolation(violation *checker.PropertyResult) *checker.Trace {
 	var faults []string
 	for _, step := range violation.Trace.Steps {
 		if step.Fault != "" {
@@ -87,7 +89,7 @@ func (c pacedCheck) scheduledViolation(violation *checker.PropertyResult) *check
 
 // stretchFaults returns a counterexample with times at which its faults last as long as they may.
 // If it finds none, it returns the trace as it is.
-func (c pacedCheck) stretchFaults(violation *checker.PropertyResult) *checker.Trace {
+func (c check) stretchFaults(violation *checker.PropertyResult) *checker.Trace {
 	run, err := violation.Trace.Replay(c.Model, c.Ranks)
 	if err != nil { // it is not a trace of this model
 		return violation.Trace
@@ -119,7 +121,7 @@ func finalSteps(times []*big.Rat) int {
 
 // playSchedule stops the first holder with one fault of the longest length. It returns nil if
 // the model or the kind of fault has no such schedule.
-func (c pacedCheck) playSchedule(fault string) *script.Played {
+func (c check) playSchedule(fault string) *script.Played {
 	stop := script.Stop(fault)
 	boundsFault := func(d murphi.DurationSetting) bool { return d.Ann.Role == stop.Bound() }
 	i := slices.IndexFunc(c.Settings.Durations, boundsFault)
@@ -137,7 +139,7 @@ func (c pacedCheck) playSchedule(fault string) *script.Played {
 
 // untilViolation returns the trace of a run up to where it first breaks the same invariant as
 // violation. It returns nil if it does not within [maxPacedSteps].
-func (c pacedCheck) untilViolation(violation *checker.PropertyResult, run *naive.Run, times []*big.Rat) *checker.Trace {
+func (c check) untilViolation(violation *checker.PropertyResult, run *naive.Run, times []*big.Rat) *checker.Trace {
 	evaluator := c.newJudge()
 	invariant := evaluator.Row(violation.Name)
 	if invariant < 0 || violation.Kind != "invariant" || c.Asked.Cover != "" {
@@ -161,10 +163,10 @@ func (c pacedCheck) untilViolation(violation *checker.PropertyResult, run *naive
 	return nil
 }
 
-// scheduledExample illustrates a timed SAFE with a run in which its only kind of fault lasts as long
+// ScheduledExample illustrates a timed SAFE with a run in which its only kind of fault lasts as long
 // as it may. It returns nil if there is no such schedule.
-func scheduledExample(config *subject.Config) *checker.PropertyResult {
-	c := pacedCheck{config}
+func ScheduledExample(config *subject.Config) *checker.PropertyResult {
+	c := check{config}
 	if !c.Asked.Timed || len(c.Settings.Faults) != 1 {
 		return nil
 	}
