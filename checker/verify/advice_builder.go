@@ -28,9 +28,18 @@ const (
 	surveyWork = adviceWork + limitWork + listWork // for a column of a table, or a list of tolerances
 )
 
+// An adviceBuilder adds to one report what follows its verdict. It needs the plan, because some advice
+// is the whole report of a related check.
+type adviceBuilder struct {
+	plan    *Plan // that has found the report's result
+	report  *report.Report
+	details Details
+}
+
 // addAdvice spends one budget on the fix, the warnings, the limits, one more client and the list of
 // repairs, in that order.
-func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Report, d Details) error {
+func (b adviceBuilder) addAdvice(ctx context.Context) error {
+	check, r := b.plan.subject(), b.report
 	r.Renewal = caveat.Renewal(check.Config)
 	if r.Result.Verdict == checker.Incomplete {
 		return nil
@@ -40,40 +49,40 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 	}
 
 	budgeted := probe.WithBudget(ctx, adviceWork+probe.Work(r.Result))
-	small, repairs, err := addExposureOfSmallest(budgeted, check, r)
+	small, repairs, err := b.addExposureOfSmallest(budgeted, check)
 	if err != nil {
 		return err
 	}
-	p.dropRepeatedRemark(r)
-	if err := p.addSecondFlaw(ctx, planOf(small), repairs, r); err != nil {
+	b.dropRepeatedRemark()
+	if err := b.addSecondFlaw(ctx, planOf(small), repairs); err != nil {
 		return err
 	}
-	p.addFollowUps(r)
-	if d.FixBesideSafe && repairs == nil && r.Exposure != nil {
+	b.addFollowUps()
+	if b.details.FixBesideSafe && repairs == nil && r.Exposure != nil {
 		// It has a budget of its own, so that the other advice is the same in every format.
 		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {
 			return err
 		}
 	}
 
-	if err := p.addEnough(ctx, small, r); err != nil {
+	if err := b.addEnough(ctx, small); err != nil {
 		return err
 	}
 
 	probe.Grant(budgeted, limitWork)
 	figuresCtx := budgeted
-	if p.decidesEverything() {
+	if b.decidesEverything() {
 		figuresCtx = ctx
 	}
 	err = cmp.Or(
-		p.AddMargin(figuresCtx, r),
-		p.addTimedAdvice(figuresCtx, small, r, d),
+		b.plan.AddMargin(figuresCtx, r),
+		b.addTimedAdvice(figuresCtx, small),
 		limits.AddWorkLimit(budgeted, check, r),
 		limits.AddSingleLimit(budgeted, small, r),
-		addExtraClient(budgeted, check, r),
+		b.addExtraClient(budgeted, check),
 	)
-	p.suggestCommand(r.Single)
-	if err != nil || d.Brief || repairs == nil {
+	b.plan.suggestCommand(r.Single)
+	if err != nil || b.details.Brief || repairs == nil {
 		return err
 	}
 
@@ -81,12 +90,13 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 	if err := repairs.AddRemedies(budgeted, check, r); err != nil {
 		return err
 	}
-	return p.addTimedRemedies(budgeted, r)
+	return b.addTimedRemedies(budgeted)
 }
 
 // addExtraClient warns of a harm that one more client causes in a SAFE check. If the request includes
 // that client, such a harm is the verdict instead.
-func addExtraClient(ctx context.Context, check subject.Check, r *report.Report) (err error) {
+func (b adviceBuilder) addExtraClient(ctx context.Context, check subject.Check) (err error) {
+	r := b.report
 	if r.Result.Verdict != checker.Safe || r.Exposure == nil || answersAnyClients(r.Result) {
 		return nil
 	}
@@ -96,11 +106,14 @@ func addExtraClient(ctx context.Context, check subject.Check, r *report.Report) 
 
 // decidesEverything reports whether the request lets no search stop early after a violation, as for
 // JSON version 1. Its margin and its timed result are then exempt from the budget of the advice.
-func (p *Plan) decidesEverything() bool { return !p.Request.Quick && !p.Request.Selected }
+func (b adviceBuilder) decidesEverything() bool {
+	return !b.plan.Request.Quick && !b.plan.Request.Selected
+}
 
 // addExposureOfSmallest is [addExposure] on the smallest check that shows the same violation, such
 // as one with two clients instead of four. It returns the check that it used.
-func addExposureOfSmallest(ctx context.Context, check subject.Check, r *report.Report) (subject.Check, *repair.Search, error) {
+func (b adviceBuilder) addExposureOfSmallest(ctx context.Context, check subject.Check) (subject.Check, *repair.Search, error) {
+	r := b.report
 	small, sizeFlags := adviceSize(ctx, check, r)
 	repairs, err := addExposure(ctx, small, r)
 	if err != nil || r.Exposure == nil {
@@ -139,8 +152,8 @@ func addExposure(ctx context.Context, check subject.Check, r *report.Report) (re
 }
 
 // dropRepeatedRemark removes the catalogue's note from a SAFE whose warnings name the faults that it suggests.
-func (p *Plan) dropRepeatedRemark(r *report.Report) {
-	entry := p.Target.entry()
+func (b adviceBuilder) dropRepeatedRemark() {
+	entry, r := b.plan.Target.entry(), b.report
 	if entry.RemarkSuggests == nil || r.Exposure == nil {
 		return
 	}

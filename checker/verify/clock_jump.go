@@ -14,30 +14,30 @@ import (
 // jumpIsHarmless reports whether a SAFE has no clock jump only because that is too small. A model takes
 // the step only once the jump would end a lease, so such a check has tested it. A larger jump tells
 // that from a rule that can never fire.
-func (p *Plan) jumpIsHarmless(ctx context.Context, res *checker.Result) bool {
-	if res.Verdict != checker.Safe || !p.Request.Timed {
+func (b reportBuilder) jumpIsHarmless(ctx context.Context) bool {
+	res := b.report.Result
+	if res.Verdict != checker.Safe || !b.Asked.Timed {
 		return false
 	}
-	check := p.subject()
-	if !check.Enables(subject.ClockJump) || probe.Of(p.Model, res).Fired(subject.ClockJump) {
+	if !b.Enables(subject.ClockJump) || probe.Of(b.Model, res).Fired(subject.ClockJump) {
 		return false
 	}
-	flag := limits.SizeOf(check, subject.ClockJump)
+	flag := limits.SizeOf(b.Check, subject.ClockJump)
 	if flag == "" {
 		return false
 	}
 
 	beyondAnyLease := new(big.Rat)
-	for _, d := range p.Settings.Durations {
+	for _, d := range b.Settings.Durations {
 		if d.Dimension == murphi.TimeSpan && d.Value != nil {
 			beyondAnyLease.Add(beyondAnyLease, d.Value)
 		}
 	}
-	larger, err := check.WithDurations(map[string]*big.Rat{flag: beyondAnyLease})
+	larger, err := b.WithDurations(map[string]*big.Rat{flag: beyondAnyLease})
 	if err != nil {
 		return false
 	}
 	const zones = 1_000 // a jump can follow the first grant
 	found, err := larger.Search(ctx, subject.Effort{States: zones, NoTraces: true})
-	return err == nil && probe.Of(p.Model, found).Fired(subject.ClockJump)
+	return err == nil && probe.Of(b.Model, found).Fired(subject.ClockJump)
 }

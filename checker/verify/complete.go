@@ -36,11 +36,12 @@ func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error 
 	if d.Branches {
 		branchesErr = p.AddBranches(r)
 	}
-	err := p.extend(ctx, r, func(ctx context.Context, check subject.Check, r *report.Report) error {
+	b := adviceBuilder{p, r, d}
+	err := p.extend(ctx, r, func(ctx context.Context, _ subject.Check, r *report.Report) error {
 		if d.Repairs {
-			return p.addAdvice(ctx, check, r, d)
+			return b.addAdvice(ctx)
 		}
-		return cmp.Or(p.AddMargin(ctx, r), p.addTimedResult(ctx, r, d))
+		return cmp.Or(p.AddMargin(ctx, r), b.addTimedResult(ctx))
 	})
 	if answersAnyClients(r.Result) {
 		p.noteAdviceSize(r.Exposure, r.Result.Proof.Asked)

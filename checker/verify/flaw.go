@@ -19,8 +19,9 @@ import (
 // Nearly every unfenced lock has the textbook race, which hides the bug that its user came for. This
 // file looks behind the counterexample, for what a repair of that race leaves.
 
-// addSecondFlaw sets r.FurtherFlaws. p has found the violation of r, and the repairs were tried on small.
-func (p *Plan) addSecondFlaw(ctx context.Context, small *Plan, repairs *repair.Search, r *report.Report) error {
+// addSecondFlaw sets the report's FurtherFlaws. The repairs were tried on small.
+func (b adviceBuilder) addSecondFlaw(ctx context.Context, small *Plan, repairs *repair.Search) error {
+	p, r := b.plan, b.report
 	first := r.Violation()
 	if first == nil || first.Kind == property.RunTime || p.Request.Prove {
 		return nil
@@ -32,21 +33,21 @@ func (p *Plan) addSecondFlaw(ctx context.Context, small *Plan, repairs *repair.S
 	}
 	switch {
 	case fix != nil && !fix.Unverified && fix.Leaves != "":
-		return p.addFlawWith(ctx, small, fix, r)
+		return b.addFlawWith(ctx, small, fix)
 	case fix != nil && !fix.Unverified:
 		if r.Exposure.Size != "" && advice.StaysUnsafeAt(ctx, p.subject(), fix, r.Result.States) {
-			return p.addFlawWith(ctx, p, fix, r)
+			return b.addFlawWith(ctx, p, fix)
 		}
 		return nil
-	case fix == nil && !p.hasGeneralAdvice(r):
+	case fix == nil && !hasGeneralAdvice(r):
 		for _, declared := range repairs.Declared() {
-			if p.stopsRun(declared, first) {
-				return p.addFlawWith(ctx, small, declared, r)
+			if b.stopsRun(declared, first) {
+				return b.addFlawWith(ctx, small, declared)
 			}
 		}
 	}
 
-	if other := advice.OtherHarm(first, p.violatedOnTheWay(r), r.Result, false); other != nil {
+	if other := advice.OtherHarm(first, b.violatedOnTheWay(), r.Result, false); other != nil {
 		r.FurtherFlaws = []report.Flaw{flawOf(advice.Showing(r, other, runner{p}.CommandWith(nil, other.Name)), nil)}
 	}
 	return nil
@@ -54,7 +55,7 @@ func (p *Plan) addSecondFlaw(ctx context.Context, small *Plan, repairs *repair.S
 
 // hasGeneralAdvice reports whether a library lock without a fix gets other advice, such as to use another
 // product. A repair that is known to fail would only distract from that.
-func (p *Plan) hasGeneralAdvice(r *report.Report) bool {
+func hasGeneralAdvice(r *report.Report) bool {
 	if !r.Library || r.Exposure == nil {
 		return false
 	}
@@ -63,7 +64,8 @@ func (p *Plan) hasGeneralAdvice(r *report.Report) bool {
 }
 
 // addFlawWith checks a plan with a repair, and adds its most severe violation that r does not show.
-func (p *Plan) addFlawWith(ctx context.Context, base *Plan, fix *report.Fix, r *report.Report) error {
+func (b adviceBuilder) addFlawWith(ctx context.Context, base *Plan, fix *report.Fix) error {
+	p, r := b.plan, b.report
 	repaired, err := base.with(subject.Change{Task: fix.Flags, Params: fix.Params})
 	if err != nil {
 		return nil
@@ -80,7 +82,7 @@ func (p *Plan) addFlawWith(ctx context.Context, base *Plan, fix *report.Fix, r *
 		markUndecided(r.Exposure, fix)
 	}
 
-	other := advice.OtherHarm(r.Violation(), p.violatedOnTheWay(r), withoutIntroduced(run.Result, fix, r), true)
+	other := advice.OtherHarm(r.Violation(), b.violatedOnTheWay(), withoutIntroduced(run.Result, fix, r), true)
 	if other == nil {
 		return nil
 	}
@@ -127,7 +129,8 @@ func withoutIntroduced(repaired *checker.Result, fix *report.Fix, r *report.Repo
 }
 
 // stopsRun reports whether the steps of a counterexample no longer violate its invariant after a repair.
-func (p *Plan) stopsRun(fix *report.Fix, violation *checker.PropertyResult) bool {
+func (b adviceBuilder) stopsRun(fix *report.Fix, violation *checker.PropertyResult) bool {
+	p := b.plan
 	if violation.Kind != property.Invariant && violation.Kind != property.Assert { // one run does not decide the others
 		return false
 	}
@@ -136,11 +139,12 @@ func (p *Plan) stopsRun(fix *report.Fix, violation *checker.PropertyResult) bool
 		return false
 	}
 	followed, err := repair.Follow(p.subject(), repaired.subject(), violation.Trace)
-	return err == nil && followed != nil && !slices.Contains(repaired.violatedIn(followed.Run), violation.Name)
+	return err == nil && followed != nil && !slices.Contains(violatedIn(repaired.NewJudge(), followed.Run), violation.Name)
 }
 
 // violatedOnTheWay returns the properties that the counterexample of a report violates.
-func (p *Plan) violatedOnTheWay(r *report.Report) []string {
+func (b adviceBuilder) violatedOnTheWay() []string {
+	p, r := b.plan, b.report
 	if len(probe.Answer{Result: r.Result}.Violated()) == 1 && r.Result.Limit == nil {
 		return []string{r.Violation().Name}
 	}
@@ -148,12 +152,11 @@ func (p *Plan) violatedOnTheWay(r *report.Report) []string {
 	if err != nil {
 		return nil
 	}
-	return p.violatedIn(run)
+	return violatedIn(p.NewJudge(), run)
 }
 
 // violatedIn returns the safety properties that are violated at some step of a run.
-func (p *Plan) violatedIn(run *naive.Run) (names []string) {
-	judge := p.NewJudge()
+func violatedIn(judge *checker.Judge, run *naive.Run) (names []string) {
 	rows := judge.Broken(run)
 	for step := range run.Steps {
 		rows = append(rows, judge.BrokenInvariants(run.Until(step))...)

@@ -10,7 +10,8 @@ import (
 )
 
 // addFollowUps sets the commands that decide what the advice of a report has left undecided.
-func (p *Plan) addFollowUps(r *report.Report) {
+func (b adviceBuilder) addFollowUps() {
+	p, r := b.plan, b.report
 	common := *p // with the settings that explain and threshold take
 	req := &common.asked
 	if req.Fair { // the named properties may need fairness

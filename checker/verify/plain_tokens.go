@@ -277,9 +277,9 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 			return err
 		}
 		p.noteAdviceSize(r.Exposure, asked)
-		p.addFollowUps(r)
+		adviceBuilder{p, r, d}.addFollowUps()
 	}
-	return plain.addSecondFlaw(ctx, p, repair.New(p.subject(), r.Violation(), repair.Quick), r)
+	return adviceBuilder{plain, r, d}.addSecondFlaw(ctx, p, repair.New(p.subject(), r.Violation(), repair.Quick))
 }
 
 // placeOf returns the position of an error in a model, as "lock.murphi:12", or "".

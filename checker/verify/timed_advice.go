@@ -18,7 +18,8 @@ import (
 
 // addEnough finds which pause or delay is enough for an untimed violation, if the durations are the
 // user's. It has a budget of its own, so that the sentence is the same in every format.
-func (p *Plan) addEnough(ctx context.Context, small subject.Check, r *report.Report) (err error) {
+func (b adviceBuilder) addEnough(ctx context.Context, small subject.Check) (err error) {
+	p, r := b.plan, b.report
 	hasOwnDurations := p.givesDurations() && !p.Request.Prove || r.IgnoredTimers
 	if !hasOwnDurations || r.Violation() == nil || r.Exposure == nil {
 		return nil
@@ -27,29 +28,32 @@ func (p *Plan) addEnough(ctx context.Context, small subject.Check, r *report.Rep
 	return err
 }
 
-// addTimedAdvice is [Plan.addTimedResult] for a result with advice. JSON holds the whole timed result.
+// addTimedAdvice is [adviceBuilder.addTimedResult] for a result with advice. JSON holds the whole timed result.
 // Text only says whether the durations prevent the violation, for which the small size will do, and
 // omits even that if it can say which pause is enough.
-func (p *Plan) addTimedAdvice(ctx context.Context, small subject.Check, r *report.Report, d Details) error {
-	onlyText := d.Brief || p.Request.ShortAdvice && !p.decidesEverything()
+func (b adviceBuilder) addTimedAdvice(ctx context.Context, small subject.Check) error {
+	r := b.report
+	onlyText := b.details.Brief || b.plan.Request.ShortAdvice && !b.decidesEverything()
 	if !onlyText {
-		return p.addTimedResult(ctx, r, d)
+		return b.addTimedResult(ctx)
 	}
 	if r.Exposure != nil && r.Exposure.Enough != nil {
 		return nil
 	}
-	return planOf(small).addTimedResult(ctx, r, Details{Repairs: true, Brief: true})
+	return adviceBuilder{planOf(small), r, Details{Repairs: true, Brief: true}}.addTimedResult(ctx)
 }
 
 // addTimedResult sets r.Bounded after an untimed UNSAFE, if the request or the model has durations.
-func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) error {
+func (b adviceBuilder) addTimedResult(ctx context.Context) error {
+	r := b.report
 	if r.Result.Verdict != checker.Unsafe {
 		return nil
 	}
 
-	timed, err := p.timedAfter(r)
+	timed, err := b.plan.timedAfter(r)
+	bounded := adviceBuilder{plan: timed, details: b.details}
 	if timed != nil {
-		r.Bounded, err = timed.checkAsAdvice(ctx, d)
+		r.Bounded, err = bounded.checkAsAdvice(ctx)
 	}
 	switch {
 	case probe.Bug(err) != nil:
@@ -62,15 +66,17 @@ func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) 
 	}
 
 	probe.Spend(ctx, probe.Work(r.Bounded.Result))
-	return timed.addTimedDetails(ctx, r.Bounded, d)
+	bounded.report = r.Bounded
+	return bounded.addTimedDetails(ctx)
 }
 
 // checkAsAdvice is [Plan.Check] for a timed result that only accompanies the verdict. It searches
 // no further than the output needs and the budget of ctx allows.
-func (p *Plan) checkAsAdvice(ctx context.Context, d Details) (*report.Report, error) {
+func (b adviceBuilder) checkAsAdvice(ctx context.Context) (*report.Report, error) {
+	p := b.plan
 	s := within(p.Request.Limits)
-	s.First = s.First || d.Brief
-	if d.Repairs && !p.decidesEverything() {
+	s.First = s.First || b.details.Brief
+	if b.details.Repairs && !b.decidesEverything() {
 		// A zone can cost much more than ZoneCost, so what earlier stages left is not added.
 		const maxZones = limitWork / probe.ZoneCost
 		s.MaxStates = min(probe.Allowance(ctx, s.MaxStates, true), maxZones)
@@ -78,18 +84,19 @@ func (p *Plan) checkAsAdvice(ctx context.Context, d Details) (*report.Report, er
 	return p.check(ctx, s, verdict.WorstHarm)
 }
 
-// addTimedDetails adds the selected details to a report of [Plan.checkAsAdvice].
-func (p *Plan) addTimedDetails(ctx context.Context, r *report.Report, d Details) error {
-	if d.Branches {
+// addTimedDetails adds the selected details to a report of [adviceBuilder.checkAsAdvice].
+func (b adviceBuilder) addTimedDetails(ctx context.Context) error {
+	p, r := b.plan, b.report
+	if b.details.Branches {
 		if err := p.AddBranches(r); err != nil {
 			return err
 		}
 	}
 
-	if d.Brief { // it needs only the verdict
+	if b.details.Brief { // it needs only the verdict
 		return nil
 	}
-	if err := p.AddMargin(ctx, r); err != nil || !d.Repairs {
+	if err := p.AddMargin(ctx, r); err != nil || !b.details.Repairs {
 		return err
 	}
 	r.Renewal = caveat.Renewal(p.config())
@@ -98,7 +105,8 @@ func (p *Plan) addTimedDetails(ctx context.Context, r *report.Report, d Details)
 
 // addTimedRemedies lists the repairs of the timed result r.Bounded, if it has a violation. Only
 // JSON version 2 shows them.
-func (p *Plan) addTimedRemedies(ctx context.Context, r *report.Report) error {
+func (b adviceBuilder) addTimedRemedies(ctx context.Context) error {
+	p, r := b.plan, b.report
 	if p.Request.ShortAdvice || r.Bounded == nil || r.Bounded.Violation() == nil {
 		return nil
 	}
