@@ -1,0 +1,97 @@
+package verdict_test
+
+import (
+	"testing"
+
+	"lockcheck/checker/internal/verdict"
+)
+
+// with returns the options of a check for any number of clients.
+func with(options ...option) []option { return append([]option{anyClients}, options...) }
+
+const (
+	proved    = "own, proof@2500000"
+	notProved = "??- abstraction"
+)
+
+func TestProofs(t *testing.T) {
+	fixedClients := func(s *scenario) { s.check.Clients.Provable = false }
+	upToThree := func(s *scenario) { s.check.Clients.Most = 3 }
+	checkRules(t, []rule{
+		{"a proof extends the result", with(), script{"own": "HH-", "proof": "HH-"}, proved, "SAFE HH"},
+		{"the own search is incomplete", with(), script{"own": "??- states"}, "own", "INCOMPLETE ?? states"},
+		{"the proof is too large", with(), script{"own": "HH-", "proof": "??- states", "3": "HH-"}, proved + ", 3@1000000", "INCOMPLETE ?? states"},
+		{"the proof has a bug", with(), script{"own": "HH-", "proof": "bug"}, proved, "error"},
+		{"the model refuses the proof", with(), script{"own": "H--", "proof": "error"}, proved, "INCOMPLETE ? unsupported"},
+		{"the clients cannot vary", with(fixedClients), script{"own": "H--"}, "own", "INCOMPLETE ? unsupported"},
+		{"no proof covers liveness alone", with(), script{"own": "--HH"}, "own", "INCOMPLETE H? unsupported"},
+		{"nor a model with a failed step", with(), script{"own": "H--V"}, "own", "UNSAFE ?V unsupported, with 2"},
+		{"more clients lose data", with(quick), script{"own": "HH-", "proof": notProved, "3": "HH-", "4": "VH-"},
+			proved + ", 3@1000000, 4@1000000", "UNSAFE V? budget, with 4"},
+		{"they exceed the request", with(upToThree), script{"own": "H--", "proof": notProved, "3": "H--", "4": "V--"},
+			proved + ", 3@1000000", "INCOMPLETE ? abstraction"},
+		{"a large search ends them", with(), script{"own": "H--", "proof": notProved, "3": "?-- states", "4": "V--"},
+			proved + ", 3@1000000", "INCOMPLETE ? abstraction"},
+		{"what they leave intact is proved", with(), script{"own": "HH-", "proof": notProved + "|H--", "3": "HV-"},
+			proved + ", 3@1000000, proof@100000", "UNSAFE HV, with 3"},
+		{"data alone is proved", with(), script{"own": "HH-", "proof": notProved + "|H--"}, proved + ", proof@2500000", "INCOMPLETE H? abstraction"},
+		{"more clients break the tokens", with(), script{"own": "H--", "proof": notProved, "3": "broken tokens", "3/plain": "V-- tokens"},
+			proved + ", 3@1000000, 3/plain@1000000", "UNSAFE V tokens, with 3"},
+		{"a cell has a smaller budget", with(cell), script{"own": "H--", "proof": notProved, "3": "H--"},
+			"own, proof@1000000, 3@100000", "INCOMPLETE ? abstraction"},
+		{"the user's limit replaces the budget", with(maxStates(700)), script{"own": "HH-", "proof": "HH-"}, "own@700, proof@700", "SAFE HH"},
+		{"the first harm is enough", with(firstHarm), script{"own": "HV-"}, "own", "UNSAFE ?V budget, with 2"},
+		{"one client is enough", with(quick), script{"own": "VV-", "1": "VH-"}, "own, 1", "UNSAFE V? budget, with 1"},
+		{"one client is not", with(quick), script{"own": "VV-", "1": "HV-"}, "own, 1", "UNSAFE VV, with 2"},
+	})
+}
+
+func TestProofsWithDurations(t *testing.T) {
+	checkRules(t, []rule{
+		{"the proof is of the worst timing", with(givenDurations, worstTiming),
+			script{"own": "HH-", "worst": "HH-", "worst/proof": "HH-"}, "own, worst@14000, worst/proof@2500000", "SAFE HH"},
+		{"without one, nothing is proved", with(givenDurations),
+			script{"own": "H--", "timed": "H--", "proof": "H--"}, "own, timed@20000", "INCOMPLETE ? unsupported"},
+		{"nor in a timed check", with(timed), script{"own": "H--", "proof": "H--", "3": "H--", "4": "V--"}, "own, 3@250000", "INCOMPLETE ? unsupported"},
+		{"the durations may rule out what fails the proof", with(timed, worstTiming),
+			script{"own": "H--", "worst/proof": notProved}, "own, worst/proof@2500000", "INCOMPLETE ? unsupported"},
+		{"defaults are tried with a third client", with(defaultDurations),
+			script{"own": "H--", "timed": "H--", "3": "H--", "3/timed": "V--"}, "own, timed@20000, 3@1000000, 3/timed@20000", "UNSAFE V, with 3"},
+		{"the user's limit ends that search", with(defaultDurations, maxStates(700)),
+			script{"own": "H--", "timed": "H--", "3": "?-- states"}, "own@700, timed@700, 3@700", "INCOMPLETE ? states"},
+	})
+}
+
+func TestProofSaysThatItIgnoresDefaults(t *testing.T) {
+	for want, durations := range map[int]option{3: defaultDurations, 0: givenDurations} {
+		s := rule{options: with(durations, worstTiming), script: script{
+			"own": "H--", "timed": "H--", "worst": "H--", "3": "H--", "3/timed": "H--", "proof": "H--", "worst/proof": "H--",
+		}}.scenario(t)
+		res, err := s.reach()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := verdict.ClientsTriedWithDefaults(&s.check, res); got != want {
+			t.Errorf("got %d clients, want %d", got, want)
+		}
+	}
+}
+
+func TestLiveness(t *testing.T) {
+	safe := func(three, four string) script { return script{"own": "HHH", "proof": "HH-", "3": three, "4": four} }
+	beside := func(three string) script { return script{"own": "VVH", "3": three} }
+	const inCell = "own, proof@1000000"
+	checkRules(t, []rule{
+		{"three clients do not get stuck", with(), safe("HHH", "HHH"), proved + ", 3, 4@25000", "SAFE HHH"},
+		{"they do", with(), safe("HHV", ""), proved + ", 3", "UNSAFE HHV, with 3"},
+		{"their search is required", with(), safe("??? states", "HHH"), proved + ", 3", "INCOMPLETE HH? states"},
+		{"a fourth gets stuck", with(), safe("HHH", "HHV"), proved + ", 3, 4@25000", "UNSAFE HHV, with 4"},
+		{"its search may give up", with(), safe("HHH", "??? states"), proved + ", 3, 4@25000", "SAFE HHH"},
+		{"an ungated cell may give up", with(cell), safe("??? states", "HHV"), inCell + ", 3@100000", "SAFE HHH"},
+		{"a gated one may not", with(cell, gatesLiveness), safe("??? states", ""), inCell + ", 3", "INCOMPLETE HH? states"},
+		{"nobody relies on it beside a violation", with(), beside("VVV"), "own", "UNSAFE VVH, with 2"},
+		{"an expectation does", with(mustHold(stuck)), beside("VVV"), "own, 3", "UNSAFE VVV, with 3"},
+		{"a baseline does", with(gatesLiveness), beside("VVV"), "own, 3", "UNSAFE VVV, with 3"},
+		{"its quick search leaves that open", with(gatesLiveness, quick), beside("VVV"), "own", "UNSAFE VV? budget, with 2"},
+	})
+}

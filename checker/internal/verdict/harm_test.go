@@ -1,0 +1,54 @@
+package verdict_test
+
+import "testing"
+
+// lesserHarm is a search that has stopped by itself, before it decided whether data is lost.
+const lesserHarm = "?V? budget"
+
+func TestStalls(t *testing.T) {
+	const both = "own, no stalls@5000000"
+	headline := func(s *scenario) { s.settings.Headline = true }
+	harmStates := func(s *scenario) { s.settings.HarmStates = 700 }
+	checkRules(t, []rule{
+		{"the coarse model loses no data", nil, script{"own": lesserHarm, "no stalls": "H--"}, both, "UNSAFE HV? budget"},
+		{"its violation proves nothing", nil, script{"own": lesserHarm, "no stalls": "V--"}, both, "UNSAFE ?V? budget"},
+		{"it is too large", nil, script{"own": lesserHarm, "no stalls": "?-- states"}, both, "UNSAFE ?V? budget"},
+		{"there is none", nil, script{"own": lesserHarm, "no stalls": "nil"}, both, "UNSAFE ?V? budget"},
+		{"it has a bug", nil, script{"own": lesserHarm, "no stalls": "bug"}, both, "error"},
+		{"data is lost already", nil, script{"own": "VV? budget"}, "own", "UNSAFE VV? budget"},
+		{"the user's limit ended the search", nil, script{"own": "?V? states"}, "own", "UNSAFE ?V? states"},
+		{"the first harm is enough", []option{firstHarm}, script{"own": lesserHarm}, "own", "UNSAFE ?V? budget"},
+		{"the headline is enough", []option{headline}, script{"own": lesserHarm}, "own", "UNSAFE ?V? budget"},
+		{"a table asks for it", []option{headline, harmStates}, script{"own": lesserHarm, "no stalls": "H--"}, "own, no stalls@700", "UNSAFE HV? budget"},
+		{"durations would have to confirm it", []option{givenDurations}, script{"own": lesserHarm}, "own", "UNSAFE ?V? budget"},
+		{"it covers the durations", []option{givenDurations, coveredDurations},
+			script{"own": lesserHarm, "no stalls": "H--"}, both, "UNSAFE HV? budget"},
+	})
+}
+
+func TestSingleFaults(t *testing.T) {
+	faults := []option{twoFaults}
+	alone := func(own, pause, crash string) script {
+		return script{"own": own, "no stalls": "nil", "only pause": pause, "only crash": crash}
+	}
+	const pause = "own, no stalls@5000000, only pause@2000000"
+	const both = pause + ", only crash@2000000"
+	allShortest := func(s *scenario) { s.check.Request.AllShortest = true }
+	checkRules(t, []rule{
+		{"the first fault loses data", faults, alone(lesserHarm, "V--", ""), pause, "UNSAFE VV? budget"},
+		{"the second does", faults, alone(lesserHarm, "H--", "V--"), both, "UNSAFE VV? budget"},
+		{"each alone proves nothing", faults, alone(lesserHarm, "H--", "H--"), both, "UNSAFE ?V? budget"},
+		{"the model refuses one", faults, alone(lesserHarm, "error", "V--"), both, "UNSAFE VV? budget"},
+		{"one has a bug", faults, alone(lesserHarm, "bug", ""), pause, "error"},
+		{"a timed search has a smaller budget", []option{twoFaults, timed},
+			alone("?V- states", "V--", ""), "own, only pause@100000", "UNSAFE VV states"},
+		{"a check stays undecided at the user's limit", []option{twoFaults, maxStates(500)},
+			alone("??? states", "V--", ""), "own@500", "INCOMPLETE ??? states"},
+		{"a cell does not", []option{twoFaults, cell, maxStates(500)},
+			alone("??? states", "V--", ""), "own@500, only pause@500", "UNSAFE V?? states"},
+		{"a cell that stopped by itself is left to its table", []option{twoFaults, cell}, alone(lesserHarm, "V--", ""), "own", "UNSAFE ?V? budget"},
+		{"only shortest runs are wanted", []option{twoFaults, allShortest}, alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
+		{"the durations have overturned the result", []option{twoFaults, givenDurations},
+			script{"own": "HHH", "timed": "?V- budget", "timed/only pause": "V--"}, "own, timed@20000, timed/only pause@100000", "UNSAFE VV budget"},
+	})
+}
