@@ -28,8 +28,8 @@ const (
 	surveyWork = adviceWork + limitWork + listWork // for a column of a table, or a list of tolerances
 )
 
-// An adviceBuilder adds to one report what follows its verdict. It needs the plan, because some advice
-// is the whole report of a related check.
+// An adviceBuilder is the stage Advise: it adds to one report what follows its verdict. It needs the
+// plan, because some advice is the whole report of a related check.
 type adviceBuilder struct {
 	plan    *Plan // that has found the report's result
 	report  *report.Report

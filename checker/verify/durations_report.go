@@ -17,7 +17,7 @@ import (
 
 const quickCheckUnfinished = "a quick check with the durations did not finish; --timing bounded decides it"
 
-// describe returns the full report of a result of [report.Decide].
+// describe is the stage Describe. It returns the full report of a result of [report.Decide].
 func (p *Plan) describe(ctx context.Context, res *checker.Result) *report.Report {
 	if answersAnyClients(res) {
 		return p.describeAnyClients(ctx, res)

@@ -184,7 +184,7 @@ func withSources(err error, sources []report.Source) error {
 }
 
 // applyOverrun selects --hold overruns for an untimed check of a library entry whose work outlasts
-// its lease, as with --ttl 10s --work 15s. [Plan.inquire] finds the overruns that this simple
+// its lease, as with --ttl 10s --work 15s. Package verdict finds the overruns that this simple
 // comparison misses.
 func (p *Plan) applyOverrun(params map[string]string) {
 	if p.Target.Entry == nil || p.Request.Timed {

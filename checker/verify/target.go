@@ -50,8 +50,8 @@ type Target struct {
 	tokenPlace         string   // its file and line
 }
 
-// Open returns the library protocol or product of that name, or else the model
-// in that file.
+// Open is the first stage of a check. It returns the library protocol or product of that name, or
+// else the model in that file.
 func Open(name string) (*Target, error) {
 	isPath := strings.ContainsAny(name, "./"+string(filepath.Separator))
 	if !isPath {

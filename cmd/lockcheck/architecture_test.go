@@ -26,7 +26,7 @@ func TestArchitecture(t *testing.T) {
 	}
 	imports := moduleImports(t)
 	listed := map[string]string{}
-	for _, row := range regexp.MustCompile(`(?m)^\| (\w+) \|.*\|(.*)\|$`).FindAllStringSubmatch(page, -1) {
+	for _, row := range regexp.MustCompile(`(?m)^\| ([a-z]+) \|.*\|(.*)\|$`).FindAllStringSubmatch(page, -1) {
 		for _, m := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(row[2], -1) {
 			listed[m[1]] = row[1]
 			if _, err := os.Stat("../../" + strings.TrimSuffix(m[1], "/...")); err != nil {
