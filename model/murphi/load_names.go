@@ -132,24 +132,32 @@ func identifier(n syntax.Node) *string {
 // inspectNodes visits every node below v, annotations included. The tree must not be
 // type-checked, because that adds cycles.
 func inspectNodes(v reflect.Value, visit func(syntax.Node)) {
+	inspectValues(v, func(v reflect.Value) {
+		if v.Kind() != reflect.Pointer || v.IsNil() {
+			return
+		}
+		if n, ok := v.Interface().(syntax.Node); ok {
+			visit(n)
+		}
+	})
+}
+
+// inspectValues visits v and then every exported value below it.
+func inspectValues(v reflect.Value, visit func(reflect.Value)) {
 	if !v.IsValid() || !v.CanInterface() {
 		return
 	}
+	visit(v)
 	switch v.Kind() {
-	case reflect.Pointer:
-		if n, ok := v.Interface().(syntax.Node); ok && !v.IsNil() {
-			visit(n)
-		}
-		inspectNodes(v.Elem(), visit)
-	case reflect.Interface:
-		inspectNodes(v.Elem(), visit)
+	case reflect.Pointer, reflect.Interface:
+		inspectValues(v.Elem(), visit)
 	case reflect.Slice:
 		for i := range v.Len() {
-			inspectNodes(v.Index(i), visit)
+			inspectValues(v.Index(i), visit)
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			inspectNodes(v.Field(i), visit)
+			inspectValues(v.Field(i), visit)
 		}
 	}
 }

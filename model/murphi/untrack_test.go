@@ -30,3 +30,30 @@ func TestUntrackLeavesAFlagThatOthersRead(t *testing.T) {
 		}
 	}
 }
+
+func TestUntrackRemovesOnlyWhatHasNoOtherEffect(t *testing.T) {
+	const head = `var flag, x: boolean; --! history
+		function pure(): boolean; begin return x; end;
+		function sets(): boolean; begin x := true; return x; end;
+		`
+	for body, want := range map[string]string{
+		"if pure() then flag := true; end; x := false;": "x := false;",
+		"if sets() then flag := true; end;":             "if sets() then end;",
+		"if x then flag := true; else x := true; end;":  "if x then else x := true; end;",
+		"flag := false;": "flag := false;",
+	} {
+		load := func(body string) *syntax.Model {
+			text := head + "rule begin " + body + " end; invariant !flag;"
+			m, diagnostics := murphi.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m")
+			if diagnostics.HasErrors() {
+				t.Fatal(diagnostics)
+			}
+			return m
+		}
+		m := load(body)
+		murphi.Untrack(m, m.Items[len(m.Items)-1].(*syntax.Rule))
+		if got := syntax.Print(m); got != syntax.Print(load(want)) {
+			t.Errorf("%s becomes:\n%s", body, got)
+		}
+	}
+}
