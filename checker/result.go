@@ -195,6 +195,8 @@ type Step struct {
 	Failure *murphi.Failure // the step failed: State is the one before it
 	// Party is where a step of a Go model happens. Its Rule is then a sentence, like Say.
 	Party string `json:",omitempty"`
+	// Calls names the procedures that a step of a Murphi model has called.
+	Calls []string `json:",omitempty"`
 }
 
 // Why says why the property is false in the last state.

@@ -167,7 +167,7 @@ func (t *Trace) fill(run *naive.Run) {
 func StepOf(n *naive.RunStep) Step {
 	return Step{
 		Rule: n.Rule, Args: n.Args, Actor: n.Actor, Fault: n.Fault,
-		Line: n.Line, Roles: n.Roles, Say: n.Say, Subject: n.Subject, Changes: n.Changes, State: n.State,
+		Line: n.Line, Roles: n.Roles, Say: n.Say, Subject: n.Subject, Calls: n.Calls, Changes: n.Changes, State: n.State,
 	}
 }
 

@@ -1,6 +1,9 @@
 package syntax
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
 // fault reads `KIND [per c until "Rule"]`.
 func (s *annScanner) fault(t *annTarget, off int) {
@@ -119,6 +122,9 @@ func (s *annScanner) piece(off, end int) (piece TemplatePiece) {
 	if strings.TrimSpace(s.text[off+1:end]) == "" {
 		s.failAt(off, end+1, "the braces are empty", "write `{{` for the character itself")
 	}
+	if choiceStart.MatchString(s.text[off+1 : end]) {
+		return s.callChoice(off, end)
+	}
 	piece.Expr, _ = s.expression(off+1, end, func(p *parser) (e Expr) {
 		piece.Old = p.kind() == tokIdent && p.text(p.next) == "old" && p.peek() == tokLParen
 		if piece.Old {
@@ -139,4 +145,22 @@ func (s *annScanner) piece(off, end int) (piece TemplatePiece) {
 		return e
 	})
 	return piece
+}
+
+// No expression begins with two names, so calls is not a reserved word.
+var (
+	choiceStart = regexp.MustCompile(`^ *calls +[A-Za-z_]`)
+	choiceParts = regexp.MustCompile(`^ *calls +(\w+) *\? *` + choiceWords + ` *: *` + choiceWords + ` *$`)
+)
+
+const choiceWords = `([\pL\pN][\pL\pN ,'-]*?)`
+
+// callChoice parses `calls PROCEDURE ? WORDS : WORDS` between the braces at off and end.
+func (s *annScanner) callChoice(off, end int) TemplatePiece {
+	parts := choiceParts.FindStringSubmatch(s.text[off+1 : end])
+	if parts == nil {
+		s.failAt(off, end+1, "`calls` needs a procedure and two choices of plain words", "write {calls note_accept ? accepts : rejects}")
+	}
+	choice := &CallChoice{Procedure: parts[1], Then: parts[2], Else: parts[3]}
+	return TemplatePiece{Text: choice.Then + " or " + choice.Else, Choice: choice}
 }

@@ -23,6 +23,9 @@ func seed(f *testing.F) {
 		"--! protocol a \"b\"\nvar --! history\nx: 0..1;", strings.Repeat("(", 600), "invariant " + strings.Repeat("-", 600) + "x", "rule begin x := 010; end",
 		"--! duration A max(1s, floor(3s/2, 1s)) \"a\"\n--! expects A <= min(A, 2s) \"{A}\"\n",
 		"--! not-applicable crash \"a\"\n--! not-applicable pause \"b\" unless c=d,e=1\n",
+		"rule \"a\" --! optional say \"{c} {calls p ? takes it : gives up} with {old(x)}\"\nx ==> begin p(); end",
+		"cover \"a\" --! final when-called p\nx; --! on-request when-several t\ninvariant \"b\" !x;",
+		"var x: array [t] of boolean; --! role left\n",
 		"--! duration A never \"a\"\n",
 		"--! duration A 1s \"a\"\n--! takeover 2*A + 1s \"b\"\n--! takeover inf \"c\" after kill,machine\n",
 	} {

@@ -27,8 +27,6 @@ func (t *Template) Generic(name func(Expr) string) string {
 			text.WriteString(piece.Text)
 		case name(piece.Expr) != "":
 			text.WriteString(name(piece.Expr))
-		case details < 0 && alternatives(piece.Expr) != "":
-			text.WriteString(alternatives(piece.Expr))
 		case details >= 0:
 			return text.String()[:details]
 		default:
@@ -37,30 +35,6 @@ func (t *Template) Generic(name func(Expr) string) string {
 	}
 	return text.String()
 }
-
-// alternatives returns "a or b" for `test ? a : b` with two members of an enum, or else "".
-func alternatives(e Expr) string {
-	choice, isChoice := e.(*Cond)
-	if !isChoice {
-		return ""
-	}
-	var words []string
-	for _, side := range []Expr{choice.X, choice.Y} {
-		id, isName := side.(*Ident)
-		if !isName {
-			return ""
-		}
-		if _, isMember := id.Decl.(*EnumMember); !isMember {
-			return ""
-		}
-		words = append(words, SaidAs(id.Name))
-	}
-	return strings.Join(words, " or ")
-}
-
-// SaidAs returns the word for a member of an enum in a sentence. A trailing underscore is dropped,
-// so that the word may be a name that the model uses for something else.
-func SaidAs(member string) string { return strings.TrimSuffix(member, "_") }
 
 // FinalLabel returns " with token " for a template that ends in "with token {t}", or likewise
 // with another word. It returns "" for any other template, and for nil.

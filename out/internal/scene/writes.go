@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -105,8 +104,7 @@ func (l *logReader) writes(grants []map[string]int) []Write {
 		target, _ := l.observe(sent, "target_of", c)
 		resource := numberText(target)
 		w := Write{Step: i, Client: c, Resource: resource, Token: numberText(token), Stale: grants[sent][c] < newest[resource]}
-		rejected := l.hasRole(i, "reject") || saysRejects(&l.trace.Steps[i-1])
-		w.Accepted = !rejected && (l.hasRole(i, "accept") || !w.Stale || l.stores(i))
+		w.Accepted = l.accepts(i, w.Stale)
 		remembered, known := l.observe(i-1, "highest", resource)
 		highest := max(seen[resource], remembered)
 		w.Highest = numberText(highest)
@@ -140,9 +138,17 @@ func (l *logReader) sentIn(step int, c string) int {
 	return sent
 }
 
-// saysRejects reports whether a step's sentence says that storage rejects a write. A rule for both
-// outcomes has no role that could tell, and a picture must not contradict its caption.
-func saysRejects(step *checker.Step) bool { return strings.HasPrefix(step.Say, "storage rejects ") }
+// accepts reports whether storage accepts the write that arrives in a step. What the step tells
+// the observer comes first, because one rule may have both outcomes.
+func (l *logReader) accepts(step int, stale bool) bool {
+	switch calls := l.trace.Steps[step-1].Calls; {
+	case slices.Contains(calls, "note_accept"):
+		return true
+	case slices.Contains(calls, "note_reject"), l.hasRole(step, "reject"):
+		return false
+	}
+	return l.hasRole(step, "accept") || !stale || l.stores(step)
+}
 
 // stores reports whether a step changes storage or the history.
 func (l *logReader) stores(step int) bool {

@@ -655,6 +655,27 @@
     - {flags: --fencing --faults none, violates: recoverable, says: "B starts to watch [STILL STUCK]"}
     - {flags: --fencing --faults none --property no-deadlock, violates: no-deadlock}
 
+- name: start to watch in a later step, and rest in another phase than idle
+  why: The holder may leave from there too, so it does not wake the waiter by locking again.
+  replace:
+    - ["idle, working", "idle, connected, refused, watching, working"]
+    - - "procedure reset("
+      - |-
+        procedure wake();
+        begin for d: client do if phase[d] = watching then phase[d] := connected; end; end; end;
+        procedure reset(
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "if holds(c) then undefine holder; wake(); end; reset(c); phase[c] := connected;"]
+    - *expiryWakes
+    - ["runs(c, idle) &", "runs(c, connected) &"]
+    - - "  rule \"Work\""
+      - |-
+        rule "Connect" runs(c, idle) ==> begin phase[c] := connected; end;
+        rule "Refuse" runs(c, connected) & !isundefined(holder) ==> begin phase[c] := refused; note_request(c); end;
+        rule "Watch" runs(c, refused) ==> begin phase[c] := watching; end;
+        rule "Work"
+  checks:
+    - {flags: --fencing --faults none, violates: recoverable, says: "B is stuck"}
+
 - name: start to watch in a later step, and time out
   why: A timeout that is optional does not hide the missed release.
   replace:
@@ -694,6 +715,13 @@
     - ["t >= newest", "t <= newest"]
   checks:
     - {flags: --fencing, violates: no-wrong-refusal, warns: no-stale-write Accept, says: "storage rejects A's write with token 1 [VIOLATION]"}
+
+- name: storage accepts any write of a client without the lease
+  why: The step says what it did, whichever condition was edited.
+  replace:
+    - ["if accepts(sent[c].token) then", "if accepts(sent[c].token) | !holds(c) then"]
+  checks:
+    - {flags: --fencing --faults pause, violates: no-stale-write, says: "storage accepts A's write with token 1 [VIOLATION]"}
 
 - name: a second resource with a token of its own
   why: Each resource is in order, which is enough if they are independent.

@@ -82,6 +82,11 @@ func (c *checker) ruleAnnotationExprs(r *syntax.Rule) {
 		return
 	}
 	for _, p := range r.Ann.Say.Pieces {
+		if p.Choice != nil {
+			if f, isFunc := c.lookup(p.Choice.Procedure).(*syntax.Func); !isFunc || f.ResultType != nil {
+				c.Errorf(r.Ann.Say, "annotation", "", "calls: there is no procedure %s", p.Choice.Procedure)
+			}
+		}
 		if p.Expr == nil {
 			continue
 		}
