@@ -65,6 +65,74 @@ func TestLeavingNeitherStarvesNorDeadlocks(t *testing.T) {
 			}
 		}
 	}
+
+	// In this fair lock, no request overtakes a queued one. Only a client that has left goes without the lock.
+	fifo := [][2]string{
+		{"idle, working", "idle, queued, working"},
+		{"runs(c, idle) & isundefined(holder) &", "(runs(c, idle) & forall d: client do phase[d] != queued end | runs(c, queued) & isundefined(holder)) &"},
+		{"    holder := c;", "if !isundefined(holder) then phase[c] := queued; note_request(c); return; end; holder := c;"},
+	}
+	args := []string{"--fencing", "--faults", "none", "--fair", "--property", "starvation-freedom"}
+	clitest.ExpectViolation(t, append(args, editedFile(t, clitest.StarterFiles[0], fifo...)), "")
+
+	// Leave stays enabled for a client that loses every race, but fairness must not force it out.
+	text := briefText(t, append([]string{"check", clitest.StarterFiles[0]}, args...)...)
+	for _, want := range []string{"UNSAFE", "A takes no step in the loop.", "unless it is a fault or optional"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("no %q in: %s", want, text)
+		}
+	}
+}
+
+func TestStuckRunAllowsForOptionalSteps(t *testing.T) {
+	edited := editedFile(t, clitest.StarterFiles[0], missedWakeUp...)
+	for _, flags := range []string{"--property recoverable", "--property recoverable --full", "--property no-deadlock"} {
+		got := clitest.Run(t, append([]string{"check", edited, "--faults", "none", "--brief=false"}, strings.Fields(flags)...)...)
+		if text := strings.Join(strings.Fields(got.Out), " "); !strings.Contains(text, "without a fault or an optional step") {
+			t.Errorf("%s: %+v", flags, got)
+		}
+	}
+}
+
+func TestTimedGateSaysThatItIgnoresWaiters(t *testing.T) {
+	for flags, want := range map[string]bool{"--pause 2s": true, "--faults none": false} {
+		got := clitest.Run(t, append([]string{"compare", clitest.HeartbeatFile, "--no-cache", "--expect", "safe"}, strings.Fields(flags)...)...)
+		text := strings.Join(strings.Fields(got.Out), " ")
+		if got.Exit != cli.ExitOK || strings.Contains(text, "can get stuck for good; that needs --timing any") != want {
+			t.Errorf("%s: %+v", flags, got)
+		}
+	}
+}
+
+func TestPictureShowsWhatStorageDidWhateverTheSentenceSays(t *testing.T) {
+	mislabelled := editedFile(t, clitest.StarterFiles[0], [2]string{"{calls note_accept ? accepts : rejects}", "rejects"})
+	got := clitest.Run(t, "check", mislabelled, "--faults", "pause", "--brief=false")
+	if text := strings.Join(strings.Fields(got.Out), " "); !strings.Contains(text, "lands after the newer holder's") {
+		t.Errorf("the writes count as rejected: %s", text)
+	}
+}
+
+func TestOwnInvariantKeepsItsWordsUnderTheObserversName(t *testing.T) {
+	own := editedFile(t, clitest.StarterFiles[0], [2]string{"-- Hazards.", `invariant "no-write-without-lock" version = 0;` + "\n-- Hazards."})
+	for _, command := range [][]string{{"check", "--brief=false"}, {"compare", "--no-cache", "--expect", "safe"}} {
+		got := clitest.Run(t, append(command, own, "--faults", "none")...)
+		if text := strings.Join(strings.Fields(got.Out), " "); got.Exit != cli.ExitUnsafe || strings.Contains(text, "write without the lock") {
+			t.Errorf("%s: %+v", command[0], got)
+		}
+	}
+}
+
+func TestSayRefusesABadChoiceOfWords(t *testing.T) {
+	for choice, want := range map[string]string{
+		"{calls note_acept ? a : b}": "there is no procedure note_acept",
+		"{calls holds ? a : b}":      "there is no procedure holds",
+		"{calls note_accept ? a}":    "two choices of plain words",
+	} {
+		got := clitest.Run(t, "check", editedFile(t, clitest.StarterFiles[0], [2]string{"{calls note_accept ? accepts : rejects}", choice}))
+		if got.Exit != cli.ExitUsage || !strings.Contains(got.Err, want) {
+			t.Errorf("%s: %+v", choice, got)
+		}
+	}
 }
 
 func TestCrashDoesNotBringBackAClientThatHasLeft(t *testing.T) {

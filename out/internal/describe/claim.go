@@ -261,9 +261,9 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 	case "run-time":
 		return "the model itself runs without an error"
 	case "deadlock":
-		return "every reachable state has a next step"
+		return "no run ends in a deadlock"
 	}
-	if q.Name == words.WriteWithoutLock {
+	if q.Kind == "assert" && q.Name == words.WriteWithoutLock {
 		return words.UnlockedWrite().Holds
 	}
 	return r.Meanings[q.Name].Says

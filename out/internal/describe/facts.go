@@ -158,10 +158,11 @@ func Fairness(r *report.Report) string {
 	if !r.Config.Fair {
 		return ""
 	}
+	const weak = "weak: a step that stays enabled is taken, unless it is a fault or optional"
 	if r.GoModel {
-		return "weak: a step that stays enabled is taken, unless it is a fault or optional"
+		return weak
 	}
-	return "weak: a step that stays enabled is taken, unless it is a fault; checked without symmetry reduction"
+	return weak + "; checked without symmetry reduction"
 }
 
 // Timing describes the timing mode and the durations that matter in it.

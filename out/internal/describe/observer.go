@@ -1,8 +1,11 @@
 package describe
 
 import (
+	"slices"
+
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 )
 
 // This file words what only the observer of the short models finds.
@@ -14,6 +17,19 @@ func crossesResources(e *report.Exposure) bool {
 
 func crossResourceRisk(e *report.Exposure) Risk {
 	return Risk{"an old holder can write one resource after a newer holder wrote another", e.CrossResource.Flags}
+}
+
+// isObserversAssertion reports whether a name stands for no-write-without-lock of the observer. A
+// model may have a property of its own by that name.
+func isObserversAssertion(r *report.Report, property string) bool {
+	if property != words.WriteWithoutLock {
+		return false
+	}
+	if r.Result == nil || slices.ContainsFunc(r.Result.Properties, report.WritesWithoutLock) {
+		return true
+	}
+	isOwn := func(q checker.PropertyResult) bool { return q.Name == property && q.Kind != "assert" }
+	return !slices.ContainsFunc(r.Result.Properties, isOwn)
 }
 
 // unlockedWrite says who wrote without the lock. A model that does not report a grant looks the same.

@@ -43,7 +43,7 @@ func whyInWords(r *report.Report, q *checker.PropertyResult) string {
 		return ""
 	}
 	if q.Kind == "liveness" {
-		return fmt.Sprintf("after step %d, no sequence of fault-free steps leads out", n)
+		return fmt.Sprintf("after step %d, nothing leads out %s", n, scene.Unaided)
 	}
 	run := scene.New(r, q)
 	if run.Herd != nil {
@@ -101,7 +101,7 @@ func Reason(q *checker.PropertyResult) string {
 		return cmp.Or(w.Expr, q.Name) + " stays false forever"
 	}
 	if q.Kind == "liveness" && w.Failure == nil && w.Expr != "" {
-		return "from here no sequence of fault-free steps reaches " + cmp.Or(w.FalseConjunct, w.Expr) + operands(w)
+		return "from here, " + scene.Unaided + ", no run reaches " + cmp.Or(w.FalseConjunct, w.Expr) + operands(w)
 	}
 	return Falsified(w)
 }

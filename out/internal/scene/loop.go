@@ -3,6 +3,7 @@ package scene
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 )
@@ -13,13 +14,39 @@ func StartsLoop(t *checker.Trace, step int) bool { return t.Loop != nil && *t.Lo
 // Repeats reports whether a step, counted from 1, is part of the loop of a lasso.
 func Repeats(t *checker.Trace, step int) bool { return t.Loop != nil && *t.Loop < step }
 
+// Unaided qualifies a claim that no step leads on. Nothing may rely on these two kinds of step.
+const Unaided = "without a fault or an optional step"
+
 // LoopText says how a lasso continues. It is "" for a finite trace.
 func LoopText(t *checker.Trace) string {
-	switch n := len(t.Steps); {
-	case t.Loop == nil:
+	if t.Loop == nil {
 		return ""
+	}
+	if client := idleStarver(t); client != "" {
+		return repetition(t) + " " + client + " takes no step in the loop."
+	}
+	return repetition(t)
+}
+
+// idleStarver returns the client that a lasso starves, if no step of the loop concerns it. Otherwise it returns "".
+func idleStarver(t *checker.Trace) string {
+	if *t.Loop < 0 || *t.Loop == len(t.Steps) {
+		return ""
+	}
+	for _, client := range BeliefOf(t).Clients {
+		isClient := func(a checker.Arg) bool { return a.Value == client }
+		concerns := func(s checker.Step) bool { return slices.ContainsFunc(s.Args, isClient) }
+		if strings.HasPrefix(t.Why.Expr, "believes("+client+")") && !slices.ContainsFunc(t.Steps[*t.Loop:], concerns) {
+			return client
+		}
+	}
+	return ""
+}
+
+func repetition(t *checker.Trace) string {
+	switch n := len(t.Steps); {
 	case *t.Loop == n:
-		return "The run ends there: no step is possible without a fault."
+		return "The run ends there: no step is possible " + Unaided + "."
 	case *t.Loop == n-1:
 		return "The last step repeats forever."
 	case *t.Loop == 0:
