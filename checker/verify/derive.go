@@ -377,8 +377,7 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 	req.Limits = Limits{} // advice has limits of its own
 	req.AnyClients = ""
 	if properties != nil {
-		req.Properties = properties
-		req.Invariants = nil
+		r.selectOnly(&req, properties)
 	}
 
 	// A repair is about safety. Without the requirements, the check that they implied needs its flags.
@@ -406,6 +405,19 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 		}
 	}
 	return r.commandFor(req)
+}
+
+// selectOnly narrows a request to some of the plan's properties. One that --invariant has added has
+// no name without that flag, and comes first with it.
+func (p *Plan) selectOnly(req *Request, properties []string) {
+	req.Properties, req.Invariants = nil, nil
+	for _, name := range properties {
+		if i := slices.Index(p.addedInvariants(), name); i >= 0 {
+			req.Invariants = append(req.Invariants, p.Request.Invariants[i])
+		} else {
+			req.Properties = append(req.Properties, name)
+		}
+	}
 }
 
 // Skips reports whether the check would omit a property if it had these faults instead of its own.

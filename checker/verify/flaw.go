@@ -47,10 +47,13 @@ func (b adviceBuilder) addSecondFlaw(ctx context.Context, small *Plan, repairs *
 		}
 	}
 
-	if other := advice.OtherHarm(first, b.violatedOnTheWay(), r.Result, false); other != nil {
-		r.FurtherFlaws = []report.Flaw{flawOf(advice.Showing(r, other, runner{p}.CommandWith(nil, other.Name)), nil)}
+	other := advice.OtherHarm(first, b.violatedOnTheWay(), r.Result, violatedInTraceOf(p), false)
+	if other == nil {
+		return nil
 	}
-	return nil
+	shown := advice.Showing(r, other, runner{p}.CommandWith(nil, other.Name))
+	r.FurtherFlaws = []report.Flaw{flawOf(shown, nil)}
+	return addCause(ctx, p.subject(), shown) // or its reader would blame a fault that only shortens the run
 }
 
 // hasGeneralAdvice reports whether a library lock without a fix gets other advice, such as to use another
@@ -82,7 +85,8 @@ func (b adviceBuilder) addFlawWith(ctx context.Context, base *Plan, fix *report.
 		markUndecided(r.Exposure, fix)
 	}
 
-	other := advice.OtherHarm(r.Violation(), b.violatedOnTheWay(), withoutIntroduced(run.Result, fix, r), true)
+	searcher := repaired.searcher(run.Result)
+	other := advice.OtherHarm(r.Violation(), b.violatedOnTheWay(), withoutIntroduced(run.Result, fix, r), violatedInTraceOf(searcher), true)
 	if other == nil {
 		return nil
 	}
@@ -98,7 +102,7 @@ func (b adviceBuilder) addFlawWith(ctx context.Context, base *Plan, fix *report.
 	if fix.Fencing { // so that its commands say --fencing, as Verify does
 		shown.Config.Fencing = r.Config.Fencing
 	}
-	return addCause(ctx, repaired.searcher(run.Result).subject(), shown)
+	return addCause(ctx, searcher.subject(), shown)
 }
 
 func flawOf(shown *report.Report, repair *report.Fix) report.Flaw {
@@ -142,17 +146,34 @@ func (b adviceBuilder) stopsRun(fix *report.Fix, violation *checker.PropertyResu
 	return err == nil && followed != nil && !slices.Contains(violatedIn(repaired.NewJudge(), followed.Run), violation.Name)
 }
 
-// violatedOnTheWay returns the properties that the counterexample of a report violates.
+// violatedOnTheWay returns the properties that the report's counterexample violates, in either of the
+// runs that a format may show for it.
 func (b adviceBuilder) violatedOnTheWay() []string {
 	p, r := b.plan, b.report
+	names := []string{r.Violation().Name}
 	if len(probe.Answer{Result: r.Result}.Violated()) == 1 && r.Result.Limit == nil {
-		return []string{r.Violation().Name}
+		return names
 	}
-	run, err := r.Violation().Trace.Replay(p.Model, p.Ranks)
+	names = append(names, violatedInTraceOf(p)(r.Violation().Trace)...)
+	if r.FaultlessRun == nil {
+		return names
+	}
+	faultless, err := p.with(subject.WithFaults(p.config(), "none"))
 	if err != nil {
-		return nil
+		return names
 	}
-	return violatedIn(p.NewJudge(), run)
+	return append(names, violatedInTraceOf(faultless.searcher(r.FaultlessRun.Result))(r.FaultlessRun.Violation().Trace)...)
+}
+
+// violatedInTraceOf returns [violatedIn] for the traces of a plan.
+func violatedInTraceOf(p *Plan) func(*checker.Trace) []string {
+	return func(t *checker.Trace) []string {
+		run, err := t.Replay(p.Model, p.Ranks)
+		if err != nil {
+			return nil
+		}
+		return violatedIn(p.NewJudge(), run)
+	}
 }
 
 // violatedIn returns the safety properties that are violated at some step of a run.

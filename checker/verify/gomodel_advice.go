@@ -34,19 +34,26 @@ func (c goCheck) addAdvice(ctx context.Context, sys *gosystem.System, r *report.
 		}
 		return c.addCrossResource(ctx, r)
 	case r.Violation() != nil:
-		err := cmp.Or(c.addFaultless(ctx, r), c.addNeededFaults(ctx, r))
-		addGoFlaw(sys, r)
-		return err
+		return cmp.Or(c.addCause(ctx, r), c.addSecondFlaw(ctx, sys, r))
 	}
 	return nil
 }
 
-// addGoFlaw adds the most severe other harm that the search has found. A Go model declares no repairs.
-func addGoFlaw(sys *gosystem.System, r *report.Report) {
+// addSecondFlaw adds the most severe other harm that the search has found. A Go model declares no repairs.
+func (c goCheck) addSecondFlaw(ctx context.Context, sys *gosystem.System, r *report.Report) error {
 	first := r.Violation()
-	if other := advice.OtherHarm(first, sys.ViolatedIn(first.Trace), r.Result, false); other != nil {
-		r.FurtherFlaws = []report.Flaw{flawOf(advice.Showing(r, other, ""), nil)}
+	other := advice.OtherHarm(first, append(sys.ViolatedIn(first.Trace), first.Name), r.Result, sys.ViolatedIn, false)
+	if other == nil {
+		return nil
 	}
+	shown := advice.Showing(r, other, "")
+	r.FurtherFlaws = []report.Flaw{flawOf(shown, nil)}
+	return c.addCause(ctx, shown)
+}
+
+// addCause finds out which faults the violation of a report needs.
+func (c goCheck) addCause(ctx context.Context, r *report.Report) error {
+	return cmp.Or(c.addFaultless(ctx, r), c.addNeededFaults(ctx, r))
 }
 
 // addNeededFaults sets r.NeededFaults. It follows [goCheck.addFaultless], whose outcome it uses.

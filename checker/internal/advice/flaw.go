@@ -10,9 +10,10 @@ import (
 )
 
 // OtherHarm returns the most severe violation in res that tells more than the counterexample of first
-// does, or nil. inFirstRun lists the properties that this counterexample violates on its way. If
-// repaired, res is of a check in which that run is impossible, so the same harm is another race.
-func OtherHarm(first *checker.PropertyResult, inFirstRun []string, res *checker.Result, repaired bool) *checker.PropertyResult {
+// does, or nil. inFirstRun lists the properties that this counterexample violates on its way, and
+// violatedIn finds those of a trace of res. If repaired, res is of a check in which the first run is
+// impossible, so the same harm is another race.
+func OtherHarm(first *checker.PropertyResult, inFirstRun []string, res *checker.Result, violatedIn func(*checker.Trace) []string, repaired bool) *checker.PropertyResult {
 	for i, q := range res.Properties { // the most severe first
 		if q.Decision != checker.Violated || q.Trace == nil {
 			continue
@@ -21,10 +22,15 @@ func OtherHarm(first *checker.PropertyResult, inFirstRun []string, res *checker.
 		if isSameHarm(first, &q) {
 			isNew = repaired
 		}
-
 		// A step that fails ends its run, which then looks stuck too.
 		followsFailure := first.Trace.Why.Failure != nil && isStuck(&q) && !repaired
-		if isNew && !followsFailure {
+		if !isNew || followsFailure {
+			continue
+		}
+
+		// A run that passes through a harm of the first one only shows where that race leads.
+		isShared := func(name string) bool { return name != q.Name && slices.Contains(inFirstRun, name) }
+		if !slices.ContainsFunc(violatedIn(q.Trace), isShared) {
 			return &res.Properties[i]
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -67,6 +68,9 @@ func TestSecondFindingShowsTheUsersBug(t *testing.T) {
 				t.Fatalf("the commands are %v", draws)
 			}
 			lastStep := regexp.MustCompile(`\d+\. (.*) \[VIOLATION\]`).FindStringSubmatch(second)[1]
+			if drawn := clitest.Run(t, draws[1][:len(draws[1])-2]...); !strings.Contains(drawn.Out, "digraph") {
+				t.Errorf("%v: %+v", draws[1], drawn)
+			}
 			again := clitest.Run(t, append([]string{"check"}, draws[1][1:len(draws[1])-2]...)...)
 			requireTexts(t, "the check that is drawn", strings.Split(again.Out, "\nFinding 2: ")[0], lastStep+" [VIOLATION]")
 		})
@@ -113,6 +117,47 @@ func TestSecondRunReplaysInTheInterpreter(t *testing.T) {
 		judge := p.NewJudge()
 		if _, err := judge.Again(judge.Row(flaw.Claim.Property), flaw.Report.Violation().Trace, p.Settings.Delay); err != nil {
 			t.Errorf("%s: %v", bug, err)
+		}
+	}
+}
+
+func TestSecondFindingIsNoSequelOfTheFirst(t *testing.T) {
+	// The client that is granted the lock twice is later refused by storage.
+	got := clitest.Run(t, "check", lockWithBug(t, "two_step_release"), "--fencing")
+	if got.Exit != cli.ExitUnsafe || strings.Contains(got.Out, "Finding 2") {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestFindingWithoutARepairNamesTheFaultsThatItNeeds(t *testing.T) {
+	blind := lockWithBug(t, "two_step_release", [2]string{"--! repair guard=fencing", "--"})
+	r, err := verify.Check(t.Context(), blind)
+	if err != nil || len(r.Flaws()) != 2 || r.Flaws()[1].Report.NeededFaults == nil {
+		t.Errorf("got %+v and %v", r, err)
+	}
+}
+
+func TestSecondAddedInvariantCanBeDrawn(t *testing.T) {
+	model := clitest.WriteModel(t, `--! protocol two "Two flags"
+		var a, b: boolean;
+		startstate begin a := false; b := false; end;
+		rule "A" true ==> a := true; end;
+		rule "B" true ==> b := true; end;`)
+	top, _, _ := strings.Cut(clitest.Run(t, "check", model, "--invariant", "!a", "--invariant", "!b").Out, "\nDetails -")
+	draws := commandsOf(top, "Draw")
+	if len(draws) != 2 {
+		t.Fatal(top)
+	}
+	if drawn := clitest.Run(t, draws[1][:len(draws[1])-2]...); !strings.Contains(drawn.Out, "digraph") || slices.Contains(draws[1], "!a") {
+		t.Errorf("%v: %+v", draws[1], drawn)
+	}
+}
+
+func TestVerifySaysThatItLeavesOutARequirement(t *testing.T) {
+	for limit, missed := range map[string]bool{"5s": true, "5m": false} {
+		got := clitest.Run(t, strings.Fields("check redis --ttl 30s --job-time 20s --pause 15s --brief --max-failover "+limit)...).Out
+		if !strings.Contains(got, "\nVerify") || strings.Contains(oneLine(got), "Verify leaves out --max-failover.") != missed {
+			t.Errorf("%s:\n%s", limit, got)
 		}
 	}
 }

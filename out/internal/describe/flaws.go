@@ -29,10 +29,10 @@ func FurtherAnswers(r *report.Report) (clauses []string) {
 	return clauses
 }
 
-// furtherSentences is [FurtherAnswers] for a format whose headline is set apart.
+// furtherSentences names each further finding, for a format whose headline is set apart.
 func furtherSentences(r *report.Report) (sentences []string) {
-	for _, clause := range FurtherAnswers(r) {
-		sentences = append(sentences, prose.Sentence(clause))
+	for i, flaw := range r.FurtherFlaws {
+		sentences = append(sentences, prose.Sentence(FlawName(i+1)+": "+FlawHarm(flaw)))
 	}
 	return sentences
 }

@@ -1,6 +1,8 @@
 package html
 
 import (
+	"strings"
+
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
@@ -9,6 +11,7 @@ import (
 
 // A Flaw is a finding after the first, for a page.
 type Flaw struct {
+	Name      string     `json:"-"` // "finding 2"
 	Heading   string     `json:"heading"`
 	Sentences []string   `json:"sentences"`
 	Steps     []FlawStep `json:"steps"`
@@ -21,7 +24,7 @@ type FlawStep struct {
 	Time    string `json:"time"` // empty in an untimed run
 	Text    string `json:"text"`
 	Fault   string `json:"fault"`   // its kind, or empty
-	Outcome string `json:"outcome"` // such as VIOLATION, or empty
+	Outcome string `json:"outcome"` // such as VIOLATION, LOOP for the first step that repeats, or empty
 }
 
 // FurtherFlaws returns the findings of a report after the first, each with at most maxSteps steps.
@@ -30,6 +33,7 @@ func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
 	for i, found := range r.FurtherFlaws {
 		shown := describe.WithFaultlessRun(found.Report)
 		flaw := Flaw{
+			Name:      strings.ToLower(describe.FlawName(i + 1)),
 			Heading:   describe.FlawName(i+1) + ": " + describe.FlawHarm(found),
 			Sentences: append([]string{}, describe.FlawSentences(shown)...),
 			Steps:     []FlawStep{},
@@ -38,6 +42,9 @@ func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
 		s := scene.Continued(shown, scene.Shown(shown))
 		for _, step := range s.Outline(maxSteps) {
 			item := FlawStep{Number: step.Index, Time: step.Time, Text: prose.Clip(s.Caption(step)), Fault: step.Fault}
+			if startsLoop := s.Trace.Loop != nil && step.Index == *s.Trace.Loop+1; startsLoop {
+				item.Outcome = "LOOP"
+			}
 			if step.Final {
 				item.Outcome = step.Outcome
 			}
