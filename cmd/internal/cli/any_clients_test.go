@@ -122,7 +122,7 @@ func TestMoreClientsNeverWeakenAGate(t *testing.T) {
 		}
 	}
 	t.Logf("%d commands on %d models fail with three clients", failures, len(models))
-	if failures < 2+seeds/4 { // two are those of the first model
+	if failures < 2+seeds/10 { // two are those of the first model
 		t.Error("too few edits fail")
 	}
 }

@@ -68,7 +68,7 @@ func TestSecondFindingShowsTheUsersBug(t *testing.T) {
 				t.Fatalf("the commands are %v", draws)
 			}
 			lastStep := regexp.MustCompile(`\d+\. (.*) \[VIOLATION\]`).FindStringSubmatch(second)[1]
-			if drawn := clitest.Run(t, draws[1][:len(draws[1])-2]...); !strings.Contains(drawn.Out, "digraph") {
+			if drawn := clitest.Run(t, draws[1][:len(draws[1])-2]...); !strings.Contains(drawn.Out, "<svg") {
 				t.Errorf("%v: %+v", draws[1], drawn)
 			}
 			again := clitest.Run(t, append([]string{"check"}, draws[1][1:len(draws[1])-2]...)...)
@@ -148,7 +148,7 @@ func TestSecondAddedInvariantCanBeDrawn(t *testing.T) {
 	if len(draws) != 2 {
 		t.Fatal(top)
 	}
-	if drawn := clitest.Run(t, draws[1][:len(draws[1])-2]...); !strings.Contains(drawn.Out, "digraph") || slices.Contains(draws[1], "!a") {
+	if drawn := clitest.Run(t, draws[1][:len(draws[1])-2]...); !strings.Contains(drawn.Out, "<svg") || slices.Contains(draws[1], "!a") {
 		t.Errorf("%v: %+v", draws[1], drawn)
 	}
 }
