@@ -18,8 +18,9 @@ func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
 	return p.check(ctx, within(p.Request.Limits), verdict.WorstHarm)
 }
 
-// Search is [Plan.Check] for a caller that needs only the result. The verdict is the same. But the
-// report may lack caveats or show a lesser harm, and names no flag as the cause of a violation.
+// Search is [Plan.Check] for a caller that needs only the result. It is SAFE exactly when Check is.
+// But it does not look for lost data behind a lesser harm or a limit, its report may lack caveats, and it
+// names no flag as the cause of a violation.
 func (p *Plan) Search(ctx context.Context) (*report.Report, error) {
 	return p.check(ctx, within(p.Request.Limits), verdict.FirstHarm)
 }

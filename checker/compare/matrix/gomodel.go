@@ -26,7 +26,7 @@ type goModel struct {
 // That refuses every setting which needs Murphi, so no other code here meets one in a Go column.
 func openGoModel(name string, check suite.GoModel, req verify.Request) (*column, error) {
 	req.Faults = "all"
-	request.MakeCell(&req)
+	request.SetCell(&req, true)
 	req.MaxDepth = new(0)
 	outline, err := check(context.Background(), req)
 	if err != nil {
@@ -74,7 +74,7 @@ func (t *Table) goCell(m *goModel, faults string) *cell {
 	check.Protocol.Text = m.name
 	check.At.File = m.outline.Model.File
 	check.Request.Faults = faults
-	request.MakeCell(&check.Request)
+	request.SetCell(&check.Request, true)
 	return &cell{request: check}
 }
 

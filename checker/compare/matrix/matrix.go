@@ -383,7 +383,7 @@ func (t *Table) cell(target *column, params map[string]string, faults string) *c
 	for _, fault := range request.SizedFaults(req) {
 		*fault.Size = lengthIn(faults, target, fault.Kind, *fault.Size)
 	}
-	request.MakeCell(req)
+	request.SetCell(req, true)
 	req.Quick = len(req.Properties) == 0
 	req.HarmStates = t.harmStates()
 	if !target.hasDurations() {

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 )
 
 // A cell names one violation, and its search may stop there. So a lock that is granted twice by design
@@ -115,7 +116,7 @@ func (c *cell) fullCheck() suite.Check {
 	check := c.request
 	check.Request.SliceAfter = harmSlice
 	check.Request.Quick = false
-	check.Request.Headline = false
+	request.SetCell(&check.Request, false)
 	return check
 }
 

@@ -39,6 +39,16 @@ func TestProofs(t *testing.T) {
 			proved + ", 3@1000000, 3/plain@1000000", "UNSAFE V tokens, with 3"},
 		{"a cell has a smaller budget", with(cell), script{"own": "H--", "proof": notProved, "3": "H--"},
 			"own, proof@1000000, 3@100000", "INCOMPLETE ? abstraction"},
+		{"a table's own limit replaces it", with(cell, maxStates(700), func(s *scenario) { s.settings.TableStates = 900 }),
+			script{"own": "HH-", "proof": "HH-"}, "own@700, proof@900", "SAFE HH"},
+		{"no proof covers a deadlock alone", with(func(s *scenario) { s.check.Properties, s.check.Deadlocks = nil, true }),
+			script{"own": "---H"}, "own", "INCOMPLETE ? unsupported"},
+		{"broken tokens end the check", with(), script{"own": "V?- tokens"}, "own", "UNSAFE V? tokens"},
+		{"the number of clients is unknown", with(fixedClients, func(s *scenario) { s.check.Clients.Default = 0 }),
+			script{"own": "H-H", "1": "V-H", "3": "V-H"}, "own", "INCOMPLETE ?H unsupported"},
+		{"no flag asks for fewer", with(quick, func(s *scenario) { s.check.Clients.HasFlag = false }),
+			script{"own": "VV-", "1": "VV-"}, "own", "UNSAFE VV, with 2"},
+		{"a timed run needs two", with(quick, timed), script{"own": "VV-", "1": "VV-"}, "own", "UNSAFE VV, with 2"},
 		{"the user's limit replaces the budget", with(maxStates(700)), script{"own": "HH-", "proof": "HH-"}, "own@700, proof@700", "SAFE HH"},
 		{"the first harm is enough", with(firstHarm), script{"own": "HV-"}, "own", "UNSAFE ?V budget, with 2"},
 		{"one client is enough", with(quick), script{"own": "VV-", "1": "VH-"}, "own, 1", "UNSAFE V? budget, with 1"},
@@ -50,6 +60,8 @@ func TestProofsWithDurations(t *testing.T) {
 	checkRules(t, []rule{
 		{"the proof is of the worst timing", with(givenDurations, worstTiming),
 			script{"own": "HH-", "worst": "HH-", "worst/proof": "HH-"}, "own, worst@14000, worst/proof@2500000", "SAFE HH"},
+		{"it must have every goal", with(timed, worstTiming, func(s *scenario) { s.worstLacksGoals = true }),
+			script{"own": "H--", "worst/proof": "H--"}, "own", "INCOMPLETE ? unsupported"},
 		{"without one, nothing is proved", with(givenDurations),
 			script{"own": "H--", "timed": "H--", "proof": "H--"}, "own, timed@20000", "INCOMPLETE ? unsupported"},
 		{"nor in a timed check", with(timed), script{"own": "H--", "proof": "H--", "3": "H--", "4": "V--"}, "own, 3@250000", "INCOMPLETE ? unsupported"},
@@ -57,6 +69,11 @@ func TestProofsWithDurations(t *testing.T) {
 			script{"own": "H--", "worst/proof": notProved}, "own, worst/proof@2500000", "INCOMPLETE ? unsupported"},
 		{"defaults are tried with a third client", with(defaultDurations),
 			script{"own": "H--", "timed": "H--", "3": "H--", "3/timed": "V--"}, "own, timed@20000, 3@1000000, 3/timed@20000", "UNSAFE V, with 3"},
+		{"that search may give up", with(defaultDurations), script{"own": "H--", "timed": "H--", "3": "?-- states", "proof": "H--"},
+			"own, timed@20000, 3@1000000, proof@2500000", "SAFE H"},
+		{"unless one fault loses data in it", with(defaultDurations),
+			script{"own": "H--", "timed": "H--", "3": "H--", "3/timed": "?-- states", "3/timed/none": "V--", "proof": "H--"},
+			"own, timed@20000, 3@1000000, 3/timed@20000, 3/timed/none@20000, 3/timed@1000000", "INCOMPLETE ? states"},
 		{"the user's limit ends that search", with(defaultDurations, maxStates(700)),
 			script{"own": "H--", "timed": "H--", "3": "?-- states"}, "own@700, timed@700, 3@700", "INCOMPLETE ? states"},
 	})
@@ -91,7 +108,28 @@ func TestLiveness(t *testing.T) {
 		{"a gated one may not", with(cell, gatesLiveness), safe("??? states", ""), inCell + ", 3", "INCOMPLETE HH? states"},
 		{"nobody relies on it beside a violation", with(), beside("VVV"), "own", "UNSAFE VVH, with 2"},
 		{"an expectation does", with(mustHold(stuck)), beside("VVV"), "own, 3", "UNSAFE VVV, with 3"},
+		{"their run lacks that violation", with(mustHold(stuck)), beside("HHV"), "own, 3", "UNSAFE ??V undecided, with 3"},
+		{"the request has only two", with(func(s *scenario) { s.check.Clients.Most = 2 }), safe("HHV", ""), proved, "SAFE HHH"},
 		{"a baseline does", with(gatesLiveness), beside("VVV"), "own, 3", "UNSAFE VVV, with 3"},
 		{"its quick search leaves that open", with(gatesLiveness, quick), beside("VVV"), "own", "UNSAFE VV? budget, with 2"},
 	})
+}
+
+func TestSafeSaysHowManyClientsWereSearched(t *testing.T) {
+	for outcome, want := range map[string]int{"HHH": 3, "??? states": 2} {
+		res, err := rule{options: with(cell), script: script{"own": "HHH", "proof": "HH-", "3": outcome}}.scenario(t).reach()
+		if err != nil || res.Proof.LivenessClients != want || res.Proof.Clients != want {
+			t.Errorf("after %s: got %+v and %v", outcome, res.Proof, err)
+		}
+	}
+}
+
+func TestLivenessIsSearchedPastAKnownViolation(t *testing.T) {
+	s := rule{options: with(cell, quick, mustHold(stuck)), script: script{"own": "VVH", "3": "VVH"}}.scenario(t)
+	if _, err := s.reach(); err != nil {
+		t.Fatal(err)
+	}
+	if got, searched := s.received["3"]; !searched || got.Quick || got.Headline {
+		t.Errorf("got %+v", s.received)
+	}
 }

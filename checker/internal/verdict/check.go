@@ -18,13 +18,16 @@ type Check struct {
 	Deadlocks  bool     // the request names no-deadlock
 	Task       string   // names a derived check in progress reports; "" for the user's own
 
-	// Durations says how far the verdict depends on durations that the check's own search ignores.
+	// Durations says how far the verdict depends on durations that the check's own search ignores:
+	// Required if an untimed request gives some, as with --ttl 30s, and BestEffort for the defaults of a
+	// user's model.
 	Durations report.Need
 	// SingleFaults has each of its faults, the likeliest first. It is nil unless there are several.
 	SingleFaults []string
 	// GivenStates is the user's own limit on states, or 0. Request may have that of a front end.
 	GivenStates int64
-	// IsCell says that the check is one of many, like the cells of a table.
+	// IsCell says that the check is one of many, like the cells of a table. It then tries single
+	// faults only at a limit on states. Its searches get small budgets only with [request.Limits.InTable].
 	IsCell bool
 	// Clients is set only if the request has AnyClients.
 	Clients Clients
@@ -39,7 +42,7 @@ type Clients struct {
 	HasFlag  bool   // a parameter sets it
 }
 
-// An Engine runs single searches of one check, and plans its variants. It decides nothing.
+// An Engine runs the searches of one check, and plans its variants. None of its methods gives a verdict.
 type Engine interface {
 	// Run searches the check as it is.
 	Run(context.Context, Settings) (*checker.Result, error)
@@ -51,7 +54,8 @@ type Engine interface {
 	RunUnderFault(ctx context.Context, fault string, invariants []string, maxStates int64) (*checker.Result, error)
 	// Prove attempts a proof for any number of clients. Its result is SAFE or INCOMPLETE.
 	Prove(ctx context.Context, invariants []string, s Settings) (*checker.Result, error)
-	// Attribute records in a result which of the user's flags causes its violation, if one does.
+	// Attribute records in a result which of the user's flags causes its violation, if one does. That
+	// takes small searches of the advice.
 	Attribute(context.Context, *checker.Result) error
 	// CoversAllDurations reports whether the untimed search has every run of a timed one already.
 	CoversAllDurations() bool
@@ -60,10 +64,11 @@ type Engine interface {
 	// The searches of one that is only for advice skip the cross-check.
 	Timed(forAdvice bool) (*Check, error)
 	// ForAllDurations returns an untimed check that has every run of this one with any durations, or nil.
+	// caveat.Coverage says which locks have one.
 	ForAllDurations() *Check
 	// WithFaults returns the check with other faults, as --faults takes them.
 	WithFaults(list string) (*Check, error)
-	// WithClients returns the check for exactly n clients, as a cell.
+	// WithClients returns the check for exactly n clients. It is one of many, so IsCell is set.
 	WithClients(n int) (*Check, error)
 	// WithPlainTokens returns the check with plain numbers as tokens, if a search has failed because
 	// the model issues a token below a live one. Otherwise it returns nil.

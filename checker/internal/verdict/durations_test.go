@@ -1,6 +1,7 @@
 package verdict_test
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -34,7 +35,12 @@ func TestGivenDurations(t *testing.T) {
 			script{"own": "HHH", "timed": "??- states"}, "own@50000, timed@20000, timed@50000", "INCOMPLETE ??H states"},
 		{"the quick search reaches the user's limit", []option{givenDurations, maxStates(5000)},
 			script{"own": "HHH", "timed": "??- states"}, "own@5000, timed@5000", "INCOMPLETE ??H states"},
-		{"the timed model is invalid", given, script{"own": "HHH", "timed": "error"}, "own, timed@20000", "INCOMPLETE ??H undecided"},
+		{"a partial search of the worst timing confirms only what holds", fenced,
+			script{"own": "HHH", "worst": "HV?", "timed": "HH-"}, "own, worst@14000, timed@20000", "SAFE HHH"},
+		{"the tokens are broken", given, script{"own": "?V? tokens"}, "own", "UNSAFE ?V? tokens"},
+		{"the model refuses them", []option{givenDurations, func(s *scenario) { s.refusesTiming = true }},
+			script{"own": "HHH"}, "own", "INCOMPLETE ??H undecided"},
+		{"the timed search fails", given, script{"own": "HHH", "timed": "error"}, "own, timed@20000", "INCOMPLETE ??H undecided"},
 		{"the timed search has a bug", given, script{"own": "HHH", "timed": "bug"}, "own, timed@20000", "error"},
 		{"a gate relies on a property beside lost data", []option{givenDurations, mustHold(grantedTwice)},
 			script{"own": "VHH", "timed": "VV-"}, "own, timed@20000", "UNSAFE VV"},
@@ -56,6 +62,33 @@ func TestDefaultDurations(t *testing.T) {
 		{"the user allows a longer search", []option{defaultDurations, twoFaults, maxStates(50_000)}, large("HH-", "??- states"),
 			strings.Replace(alone, "own", "own@50000", 1) + ", timed@50000", "SAFE HHH, durations untested"},
 	})
+}
+
+func TestFurtherSearchesHaveSettingsOfTheirOwn(t *testing.T) {
+	s := rule{options: []option{givenDurations, worstTiming, mustHold(grantedTwice)},
+		script: script{"own": "HHH", "worst": "??? states", "timed": "??- states|HH-"}}.scenario(t)
+	s.settings.Limits = request.Limits{Strict: true, RunDir: "run", Resume: true, AllShortest: true, Next: 1}
+	if _, err := s.reach(); err != nil {
+		t.Fatal(err)
+	}
+
+	want := map[string]verdict.Settings{
+		"own":   s.settings,
+		"worst": {Limits: request.Limits{First: true, Headline: true}, NoTraces: true},
+		"timed": {Limits: request.Limits{Quick: true}, Task: "--timing bounded", Awaited: []string{lostData, grantedTwice}},
+	}
+	if !reflect.DeepEqual(s.received, want) {
+		t.Errorf("got %+v", s.received)
+	}
+}
+
+func TestInterruptionSurvivesALaterSearch(t *testing.T) {
+	s := rule{options: []option{givenDurations, worstTiming},
+		script: script{"own": "HHH", "worst": "??? states|??? memory", "timed": "??- states"}}.scenario(t)
+	s.settings.MaxStates = 5000
+	if res, err := s.reach(); err != nil || report.Reproducible(res) {
+		t.Errorf("a cache would keep %s", summarize(res, err))
+	}
 }
 
 func TestAdviceKeepsItsBudget(t *testing.T) {

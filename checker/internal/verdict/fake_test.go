@@ -1,6 +1,7 @@
 package verdict_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,11 +46,15 @@ type world struct {
 	coversDurations bool // the check's own search has the runs of all durations
 	hasWorstTiming  bool // a variant has those
 	lacksTimedForm  bool
-	// From the search with this number on, if it is positive, all end at the limit cutBy.
-	cutAt int
-	cutBy string
+	refusesTiming   bool
+	worstLacksGoals bool
+	// The searches with the numbers from cutFrom to cutTo end at the limit cutBy. The first has number 1.
+	cutFrom, cutTo int
+	cutBy          string
 
-	searches []string // with their limits on states, as "timed@20000"
+	searches   []string                    // with their limits on states, as "timed@20000"
+	received   map[string]verdict.Settings // by the last search of each name
+	attributed int
 }
 
 // fake implements [verdict.Engine] for one variant of a world's check.
@@ -78,11 +83,14 @@ func (f fake) play(name string, maxStates int64) (*checker.Result, error) {
 		record += fmt.Sprintf("@%d", maxStates)
 	}
 	f.searches = append(f.searches, record)
-	if f.cutAt > 0 && len(f.searches) >= f.cutAt {
+	if number := len(f.searches); number >= f.cutFrom && number <= f.cutTo {
 		return parseOutcome("??? "+f.cutBy, false), nil
 	}
 
 	outcomes, isScripted := f.script[name]
+	if f.cutBy != "" && (!isScripted || outcomes == "") { // the limit has led to another search
+		return parseOutcome("??? "+checker.LimitStates, false), nil
+	}
 	if !isScripted {
 		f.t.Fatalf("the script lacks the last of these searches: %v", f.searches)
 	}
@@ -101,7 +109,7 @@ func (f fake) play(name string, maxStates int64) (*checker.Result, error) {
 		return nil, &checker.InternalError{Reason: "planted"}
 	}
 	res := parseOutcome(outcome, f.check.Request.Timed)
-	if strings.HasSuffix(name, "plain") {
+	if res.Limit != nil && res.Limit.Kind == checker.LimitTokens {
 		res.PlainTypes = []string{"token"}
 	}
 	return res, nil
@@ -141,10 +149,9 @@ func parseOutcome(outcome string, timed bool) *checker.Result {
 }
 
 func (f fake) Run(_ context.Context, s verdict.Settings) (*checker.Result, error) {
-	if f.name == "" {
-		return f.play("own", s.MaxStates)
-	}
-	return f.play(f.name, s.MaxStates)
+	name := cmp.Or(f.name, "own")
+	f.received[name] = s
+	return f.play(name, s.MaxStates)
 }
 
 func (f fake) RunWithoutStalls(_ context.Context, _ []string, s verdict.Settings) (*checker.Result, error) {
@@ -165,11 +172,17 @@ func (f fake) Prove(_ context.Context, invariants []string, s verdict.Settings) 
 	return res, err
 }
 
-func (f fake) Attribute(context.Context, *checker.Result) error { return nil }
+func (f fake) Attribute(context.Context, *checker.Result) error {
+	f.attributed++
+	return nil
+}
 
 func (f fake) CoversAllDurations() bool { return f.coversDurations }
 
 func (f fake) Timed(bool) (*verdict.Check, error) {
+	if f.refusesTiming {
+		return nil, errModel
+	}
 	if f.lacksTimedForm {
 		return nil, nil
 	}
@@ -180,7 +193,12 @@ func (f fake) ForAllDurations() *verdict.Check {
 	if !f.hasWorstTiming {
 		return nil
 	}
-	return f.variant("worst", func(c *verdict.Check) { c.Request.Timed = false })
+	return f.variant("worst", func(c *verdict.Check) {
+		c.Request.Timed = false
+		if f.worstLacksGoals {
+			c.Properties = nil
+		}
+	})
 }
 
 func (f fake) WithFaults(list string) (*verdict.Check, error) {
@@ -251,7 +269,7 @@ type rule struct {
 }
 
 func (r rule) scenario(t *testing.T) *scenario {
-	s := &scenario{world: &world{t: t, script: maps.Clone(r.script)}, extent: verdict.WorstHarm}
+	s := &scenario{world: &world{t: t, script: maps.Clone(r.script), received: map[string]verdict.Settings{}}, extent: verdict.WorstHarm}
 	s.check.Properties = []string{lostData, grantedTwice, stuck}
 	for _, apply := range r.options {
 		apply(s)
@@ -309,7 +327,7 @@ func checkEarlyEnds(t *testing.T, r rule) {
 	for _, kind := range []string{checker.LimitInterrupt, checker.LimitTime, checker.LimitMemory} {
 		for i, search := range whole.searches {
 			s := r.scenario(t)
-			s.cutAt, s.cutBy = i+1, kind
+			s.cutFrom, s.cutTo, s.cutBy = i+1, math.MaxInt, kind
 			res, err := s.reach()
 			if err != nil {
 				t.Fatalf("after the limit %q in %s: %v", kind, search, err)
@@ -318,6 +336,13 @@ func checkEarlyEnds(t *testing.T, r rule) {
 			// A cache or a baseline would take a reproducible result for all that can be known.
 			if res.Verdict == checker.Safe || looksSafer || report.Reproducible(res) {
 				t.Errorf("after the limit %q in %s: got %s", kind, search, summarize(res, err))
+			}
+
+			// After a limit on memory, a later search may well succeed.
+			s = r.scenario(t)
+			s.cutFrom, s.cutTo, s.cutBy = i+1, i+1, kind
+			if res, err = s.reach(); err == nil && res.Verdict == checker.Safe && known.Verdict == checker.Unsafe {
+				t.Errorf("after the limit %q in %s alone: got %s", kind, search, summarize(res, err))
 			}
 		}
 	}

@@ -11,6 +11,7 @@ func TestStalls(t *testing.T) {
 	harmStates := func(s *scenario) { s.settings.HarmStates = 700 }
 	checkRules(t, []rule{
 		{"the coarse model loses no data", nil, script{"own": lesserHarm, "no stalls": "H--"}, both, "UNSAFE HV? budget"},
+		{"nor does a step fail in it", nil, script{"own": "?V?? budget", "no stalls": "H--"}, both, "UNSAFE HV?H budget"},
 		{"its violation proves nothing", nil, script{"own": lesserHarm, "no stalls": "V--"}, both, "UNSAFE ?V? budget"},
 		{"it is too large", nil, script{"own": lesserHarm, "no stalls": "?-- states"}, both, "UNSAFE ?V? budget"},
 		{"there is none", nil, script{"own": lesserHarm, "no stalls": "nil"}, both, "UNSAFE ?V? budget"},
@@ -48,7 +49,25 @@ func TestSingleFaults(t *testing.T) {
 			alone("??? states", "V--", ""), "own@500, only pause@500", "UNSAFE V?? states"},
 		{"a cell that stopped by itself is left to its table", []option{twoFaults, cell}, alone(lesserHarm, "V--", ""), "own", "UNSAFE ?V? budget"},
 		{"only shortest runs are wanted", []option{twoFaults, allShortest}, alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
+		{"a later run is wanted", []option{twoFaults, func(s *scenario) { s.check.Request.Next = 1 }}, alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
+		{"the check is a proof", []option{twoFaults, func(s *scenario) { s.check.Request.Prove = true }}, alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
+		{"it is fair", []option{twoFaults, func(s *scenario) { s.check.Request.Fair = true }}, alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
 		{"the durations have overturned the result", []option{twoFaults, givenDurations},
 			script{"own": "HHH", "timed": "?V- budget", "timed/only pause": "V--"}, "own, timed@20000, timed/only pause@100000", "UNSAFE VV budget"},
 	})
+}
+
+func TestResultNamesItsCause(t *testing.T) {
+	lost := rule{options: []option{twoFaults}, script: script{"own": "?V? states", "only pause": "H--", "only crash": "V--"}}
+	s := lost.scenario(t)
+	res, err := s.reach()
+	if err != nil || res.Properties[0].FoundWith != "crash" || s.attributed != 1 {
+		t.Errorf("got %+v and %v after %d searches for a flag", res, err, s.attributed)
+	}
+
+	s = lost.scenario(t)
+	firstHarm(s)
+	if _, err := s.reach(); err != nil || s.attributed != 0 {
+		t.Errorf("got %v after %d searches for a flag", err, s.attributed)
+	}
 }

@@ -25,9 +25,11 @@ const (
 // SAFE only if all of these hold, as far as the request asks for them:
 //
 //   - The check's own search is complete, and violates nothing.
-//   - The properties also hold with the durations; see [inquiry].
+//   - The properties also hold with the durations; see [inquiry]. Only the search with a model's own
+//     defaults may give up, and the result then says so.
 //   - A proof extends the invariants to any number of clients; see [generalization].
 //   - Exact searches with up to three clients do not get stuck; see [generalization.confirmLiveness].
+//     Only that of a cell on which no gate depends may give up.
 func Reach(ctx context.Context, c *Check, s Settings, extent Extent) (*checker.Result, error) {
 	res, err := c.reachForOneSize(ctx, s, extent)
 	if err != nil || c.Request.AnyClients == "" || res.PlainTypes != nil {
