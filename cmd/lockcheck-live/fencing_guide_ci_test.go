@@ -91,7 +91,7 @@ func TestGuideInsertsRowAgain(t *testing.T) {
 	t.Parallel()
 	r := newRecipeRun(t, recipeCase{}, "CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL);")
 	r.exec(t, guideStatement(t, "ALTER TABLE"))
-	write := replaceOnce(t, readmeStatements(t)[0], "SET ", "SET balance = $3, ") // as the README says
+	write := replaceOnce(t, fencedStatements(t)[0], "SET ", "SET balance = $3, ") // as the guide says
 	const oldToken, newToken, lateBalance, newBalance = 1, 2, 10, 20
 
 	for insertedToken, want := range map[int]int{newToken: newBalance, 0: lateBalance} {

@@ -117,13 +117,13 @@ func expectCure(t *testing.T, fix string, race func(fixed bool) (harmed bool)) {
 	expectNoHarm(t, fix, race(true))
 }
 
-// staleWriteLands reports whether the README's fenced statements accept an old holder after its successor.
+// staleWriteLands reports whether the guide's fenced statements accept an old holder after its successor.
 func staleWriteLands(t *testing.T, oldToken, newToken int64) bool {
 	db := must(sql.Open("sqlite", ":memory:"))(t)
 	defer func() { _ = db.Close() }()
 	openFencedAccount(t, db)
 	writes := func(token int64) bool {
-		job := &fencedJob{db: db, statements: readmeStatements(t), token: int(token)}
+		job := &fencedJob{db: db, statements: fencedStatements(t), token: int(token)}
 		for range job.statements {
 			job.step(t)
 		}

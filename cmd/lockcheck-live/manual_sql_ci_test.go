@@ -27,7 +27,9 @@ func sqlBlocks(t *testing.T, page, heading string) (blocks [][]string) {
 	return blocks
 }
 
-func readmeStatements(t *testing.T) []string { return sqlBlocks(t, "README.md", "Fencing")[0] }
+func fencedStatements(t *testing.T) []string {
+	return sqlBlocks(t, "docs/guides/adopt-fencing.md", "Fence the read and the write")[0]
+}
 
 // fencedJob adds an amount to the balance of account 1, with the manual's statements.
 type fencedJob struct {
@@ -107,14 +109,14 @@ func lostUpdates(t *testing.T, db *sql.DB, statements []string) (lost, orders in
 	return lost, orders
 }
 
-func TestReadmeSQLOnPostgres(t *testing.T) {
+func TestFencedSQLOnPostgres(t *testing.T) {
 	t.Parallel()
 	db, err := server.OpenPostgres(startServer(t, server.Postgres).Addr)
 	noError(t, err)
 	defer func() { _ = db.Close() }()
 	openFencedAccount(t, db)
 
-	statements := readmeStatements(t)
+	statements := fencedStatements(t)
 	if lost, orders := lostUpdates(t, db, statements); lost != 0 || orders != 6 {
 		t.Errorf("%d of %d orders lose an update, want 0 of 6", lost, orders)
 	}

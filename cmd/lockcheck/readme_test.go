@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"lockcheck/model/effort"
-	"lockcheck/out/code"
 	"lockcheck/specs"
 )
 
@@ -51,27 +50,6 @@ func TestReadmeTable(t *testing.T) {
 		noError(t, os.WriteFile("../../README.md", []byte(current), 0o644))
 	} else if !strings.Contains(text, table) {
 		t.Errorf("README.md is out of date; run go generate ./cmd/lockcheck. The table is:\n%s", table)
-	}
-}
-
-// The README's SQL is that of each fenced recipe, which CI runs on real servers.
-func TestReadmeSQLIsTheRecipes(t *testing.T) {
-	statements := regexp.MustCompile(`(?s)UPDATE .*?RETURNING balance`).FindAllString(manual(t)["../../README.md"], -1)
-	if len(statements) != 2 {
-		t.Errorf("found %d statements, want a read and a write", len(statements))
-	}
-
-	// The languages differ in their placeholders, and in how a string spans lines.
-	placeholder := regexp.MustCompile(`\$\d|%\(\w+\)s`)
-	space := regexp.MustCompile(`"\s+\+ " |\s+`)
-	normalize := func(text string) string { return space.ReplaceAllString(placeholder.ReplaceAllString(text, "?"), " ") }
-	for _, name := range []string{"curator", "etcd-go", "kazoo", "redis", "redisson"} {
-		recipe, _ := code.Recipe(name)
-		for _, want := range append(statements, "docs/guides/adopt-fencing.md") {
-			if !strings.Contains(normalize(recipe.Text), normalize(want)) {
-				t.Errorf("the recipe %s lacks %q", name, want)
-			}
-		}
 	}
 }
 

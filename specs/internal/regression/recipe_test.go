@@ -10,14 +10,14 @@ import (
 	"lockcheck/checker/verify"
 )
 
-// The README's SQL, which is also the recipes', must accept the same reads and writes as the
+// The fencing guide's SQL, which is also the recipes', must accept the same reads and writes as the
 // guard reject-lower. So with its comparisons in the guard's place, no count may change.
-func TestReadmeSQLIsTheModelsGuard(t *testing.T) {
-	readme, err := os.ReadFile("../../../README.md")
+func TestGuideSQLIsTheModelsGuard(t *testing.T) {
+	guide, err := os.ReadFile("../../../docs/guides/adopt-fencing.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparisons := regexp.MustCompile(`AND max_token (\S+) \$2`).FindAllStringSubmatch(string(readme), -1)
+	comparisons := regexp.MustCompile(`AND max_token (\S+) \$2`).FindAllStringSubmatch(string(guide), -1)
 	if len(comparisons) != 2 {
 		t.Fatalf("found %d comparisons, want those of a read and a write", len(comparisons))
 	}
