@@ -47,29 +47,35 @@ func (r *run) playTakeover(a, b, c *client) {
 // playLateOvertaking lets C take over once the lease in A's delayed request has expired, and
 // then delivers that request. If it replaces C's expiry time, D acquires beside C. Each step
 // waits for the one before, and D has all of C's lease, so load can only make A's lease older.
+// If a step does not happen, the run has tested nothing and does not count.
 func (r *run) playLateOvertaking(b, c, d *client) {
 	// A's wait for B's lease shows how long a waiter respects one, with any grace period.
 	respected := max(r.Lease, r.network.began.at-b.grant.at)
 	r.sleep(respected + r.leases(0.1))
 
 	r.acquire(c, acquiring)
-	r.rival, _ = r.awaitRival(c)
-	if r.rival == rivalBlocked { // A has locked the record, so nobody overtakes it
+	r.await(r.leases(takeoverLeases), func() bool { return !c.acquires() })
+	if c.grant == nil { // A may have locked the record, but a starved server looks the same
+		r.unreached = true
 		return
 	}
-	r.await(r.leases(takeoverLeases), func() bool { return !c.acquires() })
-	if c.grant == nil {
+	r.rival = rivalAcquired
+
+	r.deliverTargets()
+	r.await(r.Lease, func() bool { return r.network.targetsAnswered() || !r.relies(c) })
+	if !r.network.targetsAnswered() {
 		r.unreached = true
 		return
 	}
 
-	r.deliverTargets()
-	r.await(r.leases(0.25), r.network.targetsAnswered)
 	r.acquire(d, acquiring)
 	inTime := r.awaitAttempt(d, c, nil)
 	if !inTime && !c.lost {
 		r.inconclusive = lateProbe(c, d)
 	}
+
+	// The shortened lease may not have ended at D's first attempt.
+	r.await(r.Lease, func() bool { return !d.acquires() || !r.relies(c) })
 	r.observe(c, d)
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockcheck/cmd/lockcheck-live/internal/command"
 )
 
 // attempting returns a run in which each client sends its requests, separated by commas,
@@ -123,6 +125,55 @@ func TestLateRivalDoesNotCount(t *testing.T) {
 		if (r.inconclusive != "") != c.inconclusive || r.unreached != c.unreached {
 			t.Errorf("%+v: inconclusive %q, unreached %t", c, r.inconclusive, r.unreached)
 		}
+	}
+}
+
+// lateTakeover returns a run in which A's request is delayed. C and D have each sent one request,
+// and do nothing more. Load only prolongs the run's waits, which changes no outcome.
+func lateTakeover(t *testing.T) (r *run, b, c, d *client) {
+	r = &run{
+		tester:   &tester{Options: Options{Lease: 50 * time.Millisecond, Upstreams: []string{""}}, traits: Traits{Background: true}},
+		ctx:      t.Context(),
+		schedule: Schedule{phase: takingOverLate, exchange: 1, fault: delayRequest},
+		start:    time.Now(),
+	}
+	r.network.began = &event{}
+	r.network.targets[0] = &exchange{}
+	waiter := func(name string) *client {
+		return &client{name: name, phase: acquiring, process: &command.Process{}, exchanges: []*exchange{{phase: acquiring, number: 1}}}
+	}
+	b, c, d = &client{name: "B", phase: finished, grant: &event{}}, waiter("C"), waiter("D")
+	r.clients = []*client{waiter("A"), b, c, d}
+	return r, b, c, d
+}
+
+func TestLateTakeoverWithoutAResponseIsNotReached(t *testing.T) {
+	for want, cHolds := range map[string]bool{"C did not take over": false, "A's late request got no response": true} {
+		r, b, c, d := lateTakeover(t)
+		if cHolds {
+			c.phase, c.grant, c.until = holding, &event{}, never
+		}
+		r.playLateOvertaking(b, c, d)
+
+		r.lag = 0
+		tr := &trial{schedule: r.schedule, run: r}
+		if problem := tr.findProblem(); !tr.missed() || !strings.HasPrefix(problem, want) {
+			t.Errorf("missed %t, problem %q; want %q", tr.missed(), problem, want)
+		}
+	}
+}
+
+func TestLastWaiterHasAllOfTheLease(t *testing.T) {
+	r, b, c, d := lateTakeover(t)
+	r.Lease = 300 * time.Millisecond
+	r.network.targets[0].response = []byte("OK")
+	d.exchanges[0].response = []byte("taken")
+	d.activity.polls = 2
+	c.phase, c.grant, c.until = holding, &event{}, r.leases(2) // it acquires after 1.1 leases
+
+	r.playLateOvertaking(b, c, d)
+	if r.relies(c) || r.unreached {
+		t.Errorf("D's time ended after %v, and C's lease at %v; unreached %t", r.now(), c.until, r.unreached)
 	}
 }
 

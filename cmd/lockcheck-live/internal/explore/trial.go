@@ -197,6 +197,8 @@ func (tr *trial) findProblem() string {
 		return "before the fault, " + r.stuck.text
 	case r.rival == rivalCameFirst:
 		return "C took over before A could"
+	case r.unreached && tr.schedule.phase == takingOverLate && r.rival == rivalAcquired:
+		return "A's late request got no response while C held the lock"
 	case r.unreached && tr.schedule.phase == takingOverLate:
 		return "C did not take over while A's request was delayed"
 	case r.unreached && tr.schedule.inTakeover():
