@@ -22,6 +22,17 @@ type Takeover struct {
 	// Shorten lists the settings that shorten a wait, other than the lease. It replaces the inherited list.
 	Shorten []Shortening `yaml:"shorten"`
 	Assumes string       `yaml:"assumes"` // a clause
+	// Quorum is set if the lock expires on each of several nodes, by that node's clock.
+	Quorum *Quorum `yaml:"quorum"`
+}
+
+// Quorum says that a waiter needs only a majority of the nodes, so it need not wait for a minority
+// whose clocks have stepped back.
+type Quorum struct {
+	Nodes string `yaml:"nodes"` // the parameter that counts them
+	// With a parameter of Unless, a single clock can still delay the waiter. Otherwise says when, as a clause.
+	Unless    map[string]string `yaml:"unless"`
+	Otherwise string            `yaml:"otherwise"`
 }
 
 // Case selects the stops and settings to which a declaration applies.
@@ -58,6 +69,7 @@ func (t *Takeover) inherit(base Takeover) {
 	t.Options = overlay(base.Options, t.Options)
 	t.Polls = overlay(base.Polls, t.Polls)
 	t.Retry, t.Assumes = cmp.Or(t.Retry, base.Retry), cmp.Or(t.Assumes, base.Assumes)
+	t.Quorum = cmp.Or(t.Quorum, base.Quorum)
 	if t.Shorten == nil {
 		t.Shorten = base.Shorten
 	}

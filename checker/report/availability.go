@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -59,6 +60,8 @@ type Availability struct {
 	OwnRetry bool
 	// AssumesNoStepBack says that a clock can jump by no given size, so that Waits leave that out.
 	AssumesNoStepBack bool
+	// OutvotesStepBack says that the nodes whose clocks do not step back are a majority, if all are up.
+	OutvotesStepBack bool
 	// Shortenings lists the settings that shorten some of Waits.
 	Shortenings []Shortening
 	// RenewedBy names what renews the dead holder's lease and so prolongs the takeover:
@@ -89,6 +92,31 @@ type Wait struct {
 	Never             bool   // until someone deletes the lock
 	Unknown           string // why, as a clause
 	Setback           string // the part of Longest that a clock adds by stepping back, or empty
+
+	Steps        StepsBack // those that add Setback
+	JumpsForward bool      // Shortest is that after a jump forward
+}
+
+// StepsBack are the steps of clocks that together delay a takeover.
+type StepsBack struct {
+	Clocks int    // how many nodes' clocks step back
+	Timers int    // how many timers in a row, such as a lease and a lock-delay, each get a step
+	When   string // what else it takes, as a clause, or empty
+}
+
+// String describes the steps as a noun phrase: "a clock that steps back".
+func (s StepsBack) String() string {
+	text := "a clock that steps back"
+	if s.Clocks > 1 {
+		text = strconv.Itoa(s.Clocks) + " nodes whose clocks step back"
+	}
+	if s.Timers > 1 {
+		text += " " + strconv.Itoa(s.Timers) + " times, once per timer"
+	}
+	if s.When != "" {
+		text += " when " + s.When
+	}
+	return text
 }
 
 // SetbackText returns the clause that follows Longest if a step back is part of it, or "".
@@ -96,7 +124,11 @@ func (w Wait) SetbackText() string {
 	if w.Setback == "" {
 		return ""
 	}
-	return ", including " + w.Setback + " for a clock that steps back"
+	setback := w.Setback + " for " + w.Steps.String()
+	if w.JumpsForward {
+		return "; " + w.Shortest + " needs a jump forward, and " + w.Longest + " includes " + setback
+	}
+	return ", including " + setback
 }
 
 // Shortening is a setting that shortens the wait after some stops.
@@ -260,6 +292,9 @@ func (a *Availability) ProlongedText() string {
 func (a *Availability) FailoverText() string {
 	if a.AssumesNoStepBack && !a.WorstWait().Never {
 		return a.waitText() + ", which assumes that no clock steps back (give its size with --clock-jump)"
+	}
+	if a.OutvotesStepBack && !a.WorstWait().Never {
+		return a.waitText() + ", which assumes that every node is up, so that a majority is left if a clock steps back"
 	}
 	return a.waitText() + a.WorstWait().SetbackText()
 }

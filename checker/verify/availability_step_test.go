@@ -39,6 +39,12 @@ func TestWhichStepsBackCount(t *testing.T) {
 		{lock: "shedlock-jdbc", flags: "faults=clock-jump max-jump=2s timed", longest: "30s", assumesNone: true},
 		{lock: "chubby", flags: "clock-jump=2s", longest: "1m14s"},
 		{lock: "chubby", flags: "faults=clock-jump=2 max-jump=2s timed", longest: "1m16s"},
+		{lock: "redlock", flags: "clock-jump=2s", longest: "8s"},
+		{lock: "redsync", flags: "nodes=3 clock-jump=2s", longest: "8.25s"},
+		{lock: "redlock", flags: "nodes=2 clock-jump=2s", longest: "10s"},
+		{lock: "redlock", flags: "nodes=3 faults=clock-jump=2 max-jump=2s timed", longest: "10s"},
+		{lock: "redlock", flags: "nodes=3 faults=clock-jump=1", longest: "8s"},
+		{lock: "node-redlock", flags: "nodes=3 clock-jump=2s", longest: "10.3s"},
 		{lock: "python-etcd3", flags: "clock-jump=2s", longest: "1m0.5s"},
 	} {
 		q, _ := takeoverOf(t, c.lock, c.flags+" max-failover=1h")

@@ -154,6 +154,36 @@ func TestTakeoverAfterAStepBack(t *testing.T) {
 	})
 }
 
+// Only stepped clocks make the keys expire, so load does not matter.
+func TestRedlockTakeoverAfterAStepBack(t *testing.T) {
+	t.Parallel()
+	const ttl, step = 8000 * time.Second, 2000 * time.Second
+	nodes := []*server.Server{steppedRedis(t), steppedRedis(t), steppedRedis(t)}
+	majorityIsFree := func(behind int) bool {
+		free := 0
+		for i, s := range nodes {
+			r := dialRedis(t, s.Addr)
+			r.do("SET", "lock", "A", "PX", ttl.Milliseconds())
+			if i < behind {
+				noError(t, s.StepClock(-step))
+			}
+			noError(t, s.StepClock(ttl+time.Second))
+			if r.acquire("B") != 0 {
+				free++
+			}
+		}
+		return free > len(nodes)/2
+	}
+
+	for _, jumps := range []int{1, 2} {
+		flags := fmt.Sprintf("redlock --nodes 3 --ttl %v --faults clock-jump=%d --max-jump %v", ttl, jumps, step)
+		printed := printedWaits(t, flags)["kill"].longest
+		if free := majorityIsFree(jumps); free != (printed == ttl) {
+			t.Errorf("%d steps back: printed %v; a majority is free after the TTL: %t", jumps, printed, free)
+		}
+	}
+}
+
 func TestTakeoverOnPostgres(t *testing.T) {
 	t.Parallel()
 	addr := startServer(t, server.Postgres).Addr

@@ -38,10 +38,26 @@ func separateChecks(r *report.Report, faults []string) string {
 
 // takeoverHasFaults reports whether a takeover was checked with all faults of a report.
 func takeoverHasFaults(r *report.Report, q report.Requirement) bool {
-	stepsBack := q.Availability != nil && q.Availability.WorstWait().Setback != ""
+	stepsBack := q.Availability != nil && (q.Availability.WorstWait().Setback != "" || q.Availability.OutvotesStepBack)
 	return every(r.Config.Faults, func(f report.Fault) bool {
 		return f.Kind == "crash" || f.Kind == "clock-jump" && stepsBack
 	})
+}
+
+// jumpBound says what the size of repeated clock jumps bounds, as a phrase that follows it.
+func jumpBound(r *report.Report) string {
+	for _, q := range r.Requirements {
+		if q.Availability == nil || q.Flag == "outage" {
+			continue
+		}
+		switch steps := q.Availability.WorstWait().Steps; {
+		case steps.Timers > 1:
+			return "per timer"
+		case steps.Clocks > 1 || q.Availability.OutvotesStepBack:
+			return "per node"
+		}
+	}
+	return "in total"
 }
 
 // eachAlone joins conditions with "and" only within a group, because only those were checked together.

@@ -150,7 +150,7 @@ func (v Version) resultOf(r *report.Report) *Document {
 		Schema: v.schema(ResultSchema), Tool: r.Tool, caveatKeys: v.caveats(r.CaveatList), resultKeys: v.resultKeys(r),
 		Model:       modelOf(r.Model),
 		Config:      jsonConfigOf(&r.Config),
-		Assumptions: v.withWarnings(r.Assumptions, r.CaveatList),
+		Assumptions: v.assumptions(r),
 		Verdict:     res.Verdict.String(),
 		Properties:  []jsonProperty{}, Covers: []jsonCover{}, Rules: []jsonRule{},
 		States: Int(res.States), Zones: Int(res.Zones), Transitions: Int(res.Transitions), Depth: res.Depth,

@@ -2,6 +2,7 @@ package jsonout
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"lockcheck/checker/report"
@@ -39,6 +40,15 @@ func (v Version) withWarnings(texts []string, caveats report.CaveatList) []strin
 		all = append(all, caveats.Warnings().Texts()...)
 	}
 	return all
+}
+
+// assumptions returns those of a check. In version 1, its preconditions are among them.
+func (v Version) assumptions(r *report.Report) []string {
+	all := r.Assumptions
+	if v < 2 {
+		all = slices.Concat(all, r.CaveatList.Of(report.CaveatPrecondition).Texts())
+	}
+	return v.withWarnings(all, r.CaveatList)
 }
 
 type (

@@ -203,6 +203,9 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	r.Command = lock.Command
 	r.Config.Fencing = lock.Config.Fencing
 	r.Requirements = decided
+	if c.Asked.MaxFailover != "" {
+		r.Assumptions = append(r.Assumptions, stepAssumptions(figures)...)
+	}
 
 	if safetyIsIncidental && r.Result.Verdict == checker.Safe {
 		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety under faults was not checked; add --pause or --faults for that."})
@@ -293,7 +296,16 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 
 	r = loop.Report(res)
 	r.Skipped = nil // the user did not ask about the loop's other properties
+	dropInternalCaveats(r)
 	return r, s.assumes, nil
+}
+
+// dropInternalCaveats removes the caveats that are false of a loop model: the user never gave its
+// settings, and its steps back are exact. [completeLoopReport] adds those about the user's settings.
+func dropInternalCaveats(loop *report.Report) {
+	internal := loop.CaveatList.Of(report.CaveatIgnored, report.CaveatApproximate)
+	loop.CaveatList = slices.DeleteFunc(loop.CaveatList, func(c report.Caveat) bool { return slices.Contains(internal, c) })
+	loop.Caveats = slices.DeleteFunc(loop.Caveats, func(text string) bool { return slices.Contains(internal.Texts(), text) })
 }
 
 // result pairs the verdict on a requirement with the lock's own figure, such as its failover time.

@@ -211,9 +211,7 @@ func (v *Survey) AddFailover(a *report.Availability, p *Product) {
 		loop = v.waitInLoop(p)
 	}
 	p.addWaits(a, loop)
-	if a.AssumesNoStepBack {
-		a.Assumptions = append(a.Assumptions, "no clock steps back during a takeover (--clock-jump)")
-	}
+	a.Assumptions = append(a.Assumptions, stepAssumptions(a)...)
 	if p.hasLoops() && a.Longest != "" {
 		a.Claim = p.claim(request.Request{MaxFailover: a.Longest}, false)
 	}

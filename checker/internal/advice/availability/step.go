@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"lockcheck/checker/internal/advice/relevance"
@@ -25,6 +26,10 @@ type clockSteps struct {
 	flags   []string
 	most    int  // how many of them can occur together
 	unsized bool // a clock can jump, but no size was given
+
+	clocks   int    // how many nodes' clocks must step back to delay a takeover
+	outvoted bool   // the check allows fewer jumps than that
+	when     string // the case in which a single node's clock does, as a clause, or ""
 }
 
 // clockStepsOf returns no steps unless the check enables a clock jump that can affect the lock.
@@ -32,6 +37,11 @@ func clockStepsOf(c *subject.Config) (steps clockSteps) {
 	budget, enabled := c.Budget(subject.ClockJump)
 	if !enabled || c.Entry.Exempt(subject.ClockJump, c.Settings.Params) {
 		return steps
+	}
+
+	steps.clocks, steps.when = clocksToDelay(c)
+	if budget.Max != murphi.Unbounded && budget.Max < steps.clocks {
+		return clockSteps{outvoted: budget.Max > 0}
 	}
 
 	for _, flag := range subject.SizeFlags(c.Model, subject.ClockJump) {
@@ -50,11 +60,41 @@ func clockStepsOf(c *subject.Config) (steps clockSteps) {
 
 	steps.most = len(steps.flags)
 	if budget.Max != murphi.Unbounded {
-		steps.most = min(steps.most, budget.Max)
+		steps.most = min(steps.most, budget.Max/steps.clocks)
 	}
 	jumps := func(r *murphi.Rule) bool { return subject.IsFault(r, subject.ClockJump) }
 	steps.unsized = steps.flags == nil && slices.ContainsFunc(relevance.TimedRules(c), jumps)
 	return steps
+}
+
+// clocksToDelay returns how many clocks must step back to delay a takeover while every node is up:
+// so many that the other nodes are no majority. If a lock lacks that protection, it also says when.
+func clocksToDelay(c *subject.Config) (clocks int, when string) {
+	quorum := c.Entry.Takeover.Quorum
+	if quorum == nil {
+		return 1, ""
+	}
+	nodes, _ := strconv.Atoi(c.Settings.Params[quorum.Nodes])
+	majority := nodes/2 + 1
+	clocks = max(1, nodes-majority+1)
+
+	for name, value := range quorum.Unless {
+		if clocks > 1 && c.Settings.Params[name] == value {
+			return 1, quorum.Otherwise
+		}
+	}
+	return clocks, ""
+}
+
+// stepAssumptions returns what the takeover times assume about steps back.
+func stepAssumptions(a *report.Availability) []string {
+	switch {
+	case a.AssumesNoStepBack:
+		return []string{"no clock steps back during a takeover (--clock-jump)"}
+	case a.OutvotesStepBack:
+		return []string{"every node is up during a takeover; otherwise a step back can delay it"}
+	}
+	return nil
 }
 
 // stepSize returns how far the clock can step back in all.
@@ -106,8 +146,10 @@ func (p *Product) withStep(w report.Wait) report.Wait {
 		return w
 	}
 	w.Setback = formatDuration(p.setback)
+	w.Steps = report.StepsBack{Clocks: p.steps.clocks, Timers: p.steps.most, When: p.steps.when}
 	w.Longest = formatDuration(durationOrZero(w.Longest) + p.setback)
-	if w.Shortest != "" {
+	if durationOrZero(w.Shortest) > 0 {
+		w.JumpsForward = true
 		w.Shortest = formatDuration(max(0, durationOrZero(w.Shortest)-p.step))
 	}
 	return w
@@ -126,5 +168,6 @@ func (s setup) stepped(figures *report.Availability) setup {
 		return s
 	}
 	durations := map[string]string{"wait": formatDuration(withoutStep(worst)), "setback": worst.Setback}
-	return setup{file: steppedModel, durations: durations, uses: s.uses, assumes: s.assumes}
+	params := map[string]string{"clocks": strconv.Itoa(worst.Steps.Clocks), "timers": strconv.Itoa(worst.Steps.Timers)}
+	return setup{file: steppedModel, durations: durations, params: params, uses: s.uses, assumes: s.assumes}
 }

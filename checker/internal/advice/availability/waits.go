@@ -131,6 +131,7 @@ func (p *Product) addWaits(a *report.Availability, loop report.Wait) {
 	hasFigure := slices.ContainsFunc(a.Waits, func(w report.Wait) bool { return w.Longest != "" })
 	a.OwnRetry = hasFigure && p.retry() == ""
 	a.AssumesNoStepBack = hasFigure && p.steps.unsized
+	a.OutvotesStepBack = hasFigure && p.steps.outvoted
 	if whyUnknown(a) == nil {
 		a.Shortest = p.withStep(loop).Shortest
 		a.Longest = a.WorstWait().Longest
@@ -233,5 +234,6 @@ func setUnknown(a *report.Availability, why error) {
 	a.Longest = ""
 	a.OwnRetry = false
 	a.AssumesNoStepBack = false
+	a.OutvotesStepBack = false
 	a.Shortenings = nil
 }
