@@ -148,6 +148,16 @@ func BenchmarkLargeCheck(b *testing.B) {
 	})
 }
 
+// BenchmarkOwnModel measures the short models that users copy, with three clients. Much of that is liveness.
+func BenchmarkOwnModel(b *testing.B) {
+	const flags = " --fencing --clients 3 --quiet"
+	benchmarkCommands(b, []command{
+		{args: "check ../../specs/starter/starter.murphi" + flags},
+		{args: "check ../../specs/starter/starter.murphi --workload rmw --reads fenced" + flags},
+		{args: "check ../../specs/textbook/zkqueue.murphi" + flags},
+	})
+}
+
 // BenchmarkTimed measures large timed checks. The last two include their margins and
 // work limits.
 func BenchmarkTimed(b *testing.B) {

@@ -10,8 +10,8 @@ import (
 
 // fingerprintIndex numbers states by their slot in a linear-probing table of
 // fingerprints, which is much faster than finding them in sorted runs. It is exact:
-// it is used only if no two visited states share a fingerprint, and after a complete
-// search every successor is a visited state.
+// it is used only if no two of its states share a fingerprint, and after a complete
+// search every successor that the analysis covers is among them.
 type fingerprintIndex struct {
 	slots []atomic.Uint64 // a fingerprint, or 0 if empty
 	words int             // of a state

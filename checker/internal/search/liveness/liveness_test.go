@@ -281,3 +281,63 @@ func TestInterruptionDecidesNothing(t *testing.T) {
 		t.Errorf("error %v, limit %v, findings %v", err, r.Limit, r.Found)
 	}
 }
+
+// In pausing, only 4 states have no paused client.
+const pausing = `type client: scalarset(2);
+var x: 0..3; paused: array [client] of boolean;
+startstate begin x := 0; clear paused; end;
+ruleset c: client do
+  rule "Step" !paused[c] & x < 3 ==> x := x + 1; end;
+  rule "Pause" !paused[c] & x != 1 ==> paused[c] := true; end;
+  rule "Resume" paused[c] ==> paused[c] := false; end;
+end;
+`
+
+func TestStalledStatesAreAnalysedOnlyIfTheOthersFail(t *testing.T) {
+	defer func(mask uint64) { liveness.FingerprintMask = mask }(liveness.FingerprintMask)
+	for _, c := range []struct {
+		goal           string
+		stuck, skipped bool
+	}{
+		{"x = 3", false, true},
+		{"x = 0", true, false},
+		{"exists c: client do paused[c] end", false, false},
+	} {
+		for _, limits := range []liveness.Limits{ample, {}} {
+			for _, liveness.FingerprintMask = range []uint64{^uint64(0), 0} {
+				r, most := explore(t, load(t, pausing+"liveness "+c.goal+";", 0), 2, 4), int64(0)
+				a, err := liveness.Decide(t.Context(), r, limits, func(_ int, open int64) { most = max(most, open) })
+				if err != nil || r.Limit != nil {
+					t.Fatal(err, r.Limit)
+				}
+				stuck, err := a.Stuck(r.Workers[0], 0, level(t, r, 1))
+				if err != nil || r.Found.Any() != c.stuck || slices.Contains(stuck, true) != c.stuck {
+					t.Errorf("%s, %+v: error %v, findings %v, stuck %v", c.goal, limits, err, r.Found, stuck)
+				}
+				if c.skipped && most > 4 {
+					t.Errorf("%s, %+v: %d states were open, but only 4 have no stall", c.goal, limits, most)
+				}
+			}
+		}
+	}
+}
+
+func TestInterruptionWithoutStallsDecidesNothing(t *testing.T) {
+	p := load(t, pausing+"liveness x = 0;", 0)
+	for cutAt := 1; ; cutAt++ {
+		ctx, cancel := context.WithCancel(t.Context())
+		r, calls := explore(t, p, 1, 256), 0
+		_, err := liveness.Decide(ctx, r, ample, func(int, int64) {
+			if calls++; calls == cutAt {
+				cancel()
+			}
+		})
+		cancel()
+		if err != nil || r.Found.Any() == (r.Limit != nil) {
+			t.Fatalf("cut at %d: error %v, limit %v, findings %v", cutAt, err, r.Limit, r.Found)
+		}
+		if calls < cutAt {
+			return
+		}
+	}
+}
