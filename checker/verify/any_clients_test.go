@@ -76,7 +76,7 @@ func TestAlarmIsNotCalledUnconfirmedBesideItsRun(t *testing.T) {
 
 func TestLongSearchNamesAnyClientsIfAProofSupportsIt(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	for name, want := range map[string]bool{"ttl-fencing": true, "redlock": false} {
+	for name, want := range map[string]bool{"ttl-fencing": true, "pg-advisory-same-session": false} {
 		req := verify.NewRequest(verify.Param("clients", 4), verify.MaxStates(400_000))
 		hinted := false
 		req.Progress = func(p verify.Progress) { hinted = hinted || strings.Contains(p.Hint, "--clients any") }

@@ -27,10 +27,15 @@ func TestRumurAgreesOnOverlays(t *testing.T) {
 		t.Fatal("no overlays:", err)
 	}
 	for _, overlay := range overlays {
-		name := strings.TrimSuffix(path.Base(overlay), suffix) + "-fencing"
+		name := strings.TrimSuffix(path.Base(overlay), suffix)
+		req := Request{Faults: "crash=1", Params: map[string]string{"nodes": "3"}, Properties: []string{"no-stale-write", "grant-exclusion"}}
+		if name != "redlock" {
+			name += "-fencing"
+			req = Request{Faults: "reap=1", Properties: []string{"no-stale-write", "fifo", "no-herd"}}
+		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := proofPlan(t, name, Request{Faults: "reap=1", Properties: []string{"no-stale-write", "fifo", "no-herd"}})
+			p := proofPlan(t, name, req)
 			if got := proof.Overlay(p.subject()); got != overlay {
 				t.Fatalf("the overlay is %q, want %q", got, overlay)
 			}

@@ -179,6 +179,7 @@ func TestOverlaysStayWithinTheirAssumptions(t *testing.T) {
 		"etcd-fencing":        {Params: map[string]string{"recheck": "NO"}},
 		"etcd-shared-session": {},
 		"etcd-in-store":       {Invariants: []string{"true"}},
+		"redlock":             {Invariants: []string{"true"}},
 	} {
 		if p := proofPlan(t, name, req); proof.Overlay(p.subject()) != "" || p.ProofObstacle() == "" {
 			t.Errorf("%s with %+v is not rejected", name, req)

@@ -88,7 +88,7 @@ func proofRow(t *testing.T, name string) string {
 	case res.Verdict != checker.Safe:
 		return row("not proved", "")
 	case res.Proof.Model != "":
-		return row("proved, [restated](#queues)", report.Number(res.States))
+		return row("proved, [restated](#restated-models)", report.Number(res.States))
 	}
 	return row("proved", report.Number(res.States))
 }

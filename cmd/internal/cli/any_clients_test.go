@@ -22,7 +22,7 @@ func TestCacheKeepsChecksAndProofsApart(t *testing.T) {
 	}
 
 	// Each of these passes with two clients.
-	for lock, want := range map[string]int{"ttl": 0, "redlock": int(cli.ExitIncomplete), "zkqueue --watch parent": int(cli.ExitUnsafe)} {
+	for lock, want := range map[string]int{"ttl": 0, "semaphore": int(cli.ExitIncomplete), "zkqueue --watch parent": int(cli.ExitUnsafe)} {
 		var outputs []string
 		for range 2 {
 			if status, out := run(lock); status != 0 || strings.Contains(out, "proved") {

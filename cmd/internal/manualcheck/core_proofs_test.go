@@ -41,7 +41,7 @@ func TestCoreProofs(t *testing.T) {
 			c := row.Cell(documented.fault)
 			faults[c.Worst] = append(faults[c.Worst], c.Faults)
 
-			mayBeOpen := row.Protocol == "redlock" || c.Faults == "all" || c.Faults == report.SlowWork
+			mayBeOpen := c.Faults == "all" || c.Faults == report.SlowWork
 			if c.Worst == checker.Undecided && !mayBeOpen {
 				t.Errorf("%s under %s is undecided: %s", row.Protocol, c.Faults, c.Why)
 			}

@@ -14,7 +14,7 @@ import (
 // Overlay returns the file that restates a library spec for proofs, or "".
 //
 // It preserves the runs and properties of that spec only. So it does not apply to
-// a user's copy, nor with added invariants, which may call a function that it replaces.
+// a user's copy, nor with added invariants, which may read what it changes.
 func Overlay(p subject.Check) string {
 	if !p.Library || len(p.Asked.Invariants) > 0 {
 		return ""
