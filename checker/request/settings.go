@@ -215,6 +215,7 @@ var Settings = []*Setting{
 	{Scope: Result, field: func(r *Request) any { return &r.GatesLiveness }},
 	{Scope: Result, field: func(r *Request) any { return &r.MustHold }},
 	{Scope: Resources, field: func(r *Request) any { return &r.ShortAdvice }},
+	{Scope: Result, field: func(r *Request) any { return &r.HidesDetails }},
 	{Scope: Resources, field: func(r *Request) any { return &r.InMemory }},
 	{Scope: Resources, field: func(r *Request) any { return &r.CacheStats }},
 	{Scope: Resources, field: func(r *Request) any { return &r.Progress }},

@@ -50,6 +50,8 @@ func (c *Cache) get(key string, p *verify.Plan) *checker.Result {
 	return res
 }
 
+func (c *Cache) hasResult(p *verify.Plan) bool { return c != nil && c.has(p.Key()) }
+
 func (c *Cache) has(key string) bool {
 	if c == nil {
 		return false

@@ -45,6 +45,7 @@ type compareOptions struct {
 	reports []string
 	quiet   bool
 	appearance
+	hidesDetails bool // see [batch.Options]
 }
 
 const coreTable = "lockcheck compare ttl ttl-fencing redlock zkqueue zkqueue-fencing"

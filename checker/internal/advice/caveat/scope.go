@@ -134,7 +134,10 @@ func product(p *subject.Config) *report.Product {
 
 // config returns the faults, parameters and durations of a check, as a report lists them.
 func config(p *subject.Config) report.Config {
-	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants, Minor: relevance.MinorParams(p)}
+	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants}
+	if !p.Asked.HidesDetails {
+		c.Minor = relevance.MinorParams(p)
+	}
 	c.Faults, c.FaultsOff = p.Faults()
 	for i, fault := range c.Faults {
 		if fault.Kind == subject.ClockJump { // only some jumps have a size
