@@ -44,12 +44,12 @@ func idleStarver(t *checker.Trace) string {
 }
 
 func repetition(t *checker.Trace) string {
-	switch n := len(t.Steps); {
-	case *t.Loop == n:
+	switch n := len(t.Steps); *t.Loop {
+	case n:
 		return "The run ends there: no step is possible " + Unaided + "."
-	case *t.Loop == n-1:
+	case n - 1:
 		return "The last step repeats forever."
-	case *t.Loop == 0:
+	case 0:
 		return "All steps repeat forever."
 	}
 	return fmt.Sprintf("The last %d steps repeat forever.", len(t.Steps)-*t.Loop)
