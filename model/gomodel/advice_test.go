@@ -55,7 +55,7 @@ func TestSafeWarnsOfAFaultThatNeedsTheCheckedOne(t *testing.T) {
 }
 
 func TestUnfinishedAdviceIsUndecided(t *testing.T) {
-	const undecided = "Undecided 1 other fault; add pause to verify.Faults"
+	const undecided = "Undecided the effect of a client pause; add pause to verify.Faults"
 	endless := func(s *count) { s.N-- }
 	panics := func(*count) { panic("boom") }
 	for _, effect := range []func(*count){endless, panics} {

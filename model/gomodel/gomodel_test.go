@@ -195,7 +195,7 @@ func TestStepsAppearAtTheirParty(t *testing.T) {
 	m.Client("A", always, always)
 	m.Invariant("early", func(s week) bool { return s.day < time.Thursday })
 	r := check(t, m)
-	wantText(t, r, out.TextOptions{}, "# A lock service B storage 1")
+	wantText(t, r, out.TextOptions{Lanes: true}, "# A lock service B storage 1")
 	wantText(t, r, out.TextOptions{Full: true}, "day: Sunday -> Monday")
 }
 

@@ -47,14 +47,14 @@ func wantStory(t *testing.T, r *report.Report, parts ...string) {
 }
 
 func TestDefaultResultsTellTheLibrarysStory(t *testing.T) {
-	const opening = "UNSAFE an old holder can overwrite a newer holder's data All it takes is a client pause."
+	const headline = "UNSAFE an old holder can overwrite a newer holder's data "
 	for protocol, inGo := range map[string]*report.Report{
 		"ttl":     locktest.UnsafeModel(t, gomodels.TTL()),
 		"redlock": locktest.UnsafeModel(t, gomodels.Redlock()),
 		"zkqueue": locktest.UnsafeModel(t, gomodels.ZooKeeperQueue()),
 	} {
-		wantStory(t, inGo, opening, "A pauses", "B writes", "A writes, and storage accepts it [VIOLATION]")
-		wantStory(t, locktest.Unsafe(t, protocol, verify.Faults("pause"), func(r *verify.Request) { r.Headline = true }), opening)
+		wantStory(t, inGo, headline+"All it takes is a client pause.", "A pauses", "B writes", "A writes, and storage accepts it [VIOLATION]")
+		wantStory(t, locktest.Unsafe(t, protocol, verify.Faults("pause"), func(r *verify.Request) { r.Headline = true }), headline+"The counterexample has a client pause.")
 
 		for _, step := range inGo.Violation().Trace.Steps {
 			for _, change := range step.Changes {

@@ -11,7 +11,11 @@ import (
 func (s *System) ViolatedIn(t *checker.Trace) (names []string) {
 	states := [][]uint64{s.starts()[t.StartInstance]}
 	for i, instance := range t.Instances {
-		states = append(states, s.take(s.steps[instance.Rule], states[i]))
+		next := s.take(s.steps[instance.Rule], states[i])
+		if next == nil { // the last step fails
+			break
+		}
+		states = append(states, next)
 	}
 
 	for _, c := range s.conditions {
