@@ -17,7 +17,8 @@ const (
 // busyTest returns the observer's function that says whether a client waits or is in a job, or nil.
 func (m *machine) busyTest() *murphi.Func {
 	for _, f := range m.model.Funcs {
-		if f.Name == busyFunc && len(f.Params) == 1 && f.Params[0].Type.Simple() && f.ResultType == murphi.Boolean {
+		isUnaryPredicate := len(f.Params) == 1 && f.Params[0].Type.Simple() && f.ResultType == murphi.Boolean
+		if f.Name == busyFunc && isUnaryPredicate {
 			return f
 		}
 	}

@@ -212,7 +212,8 @@ func (s *search) tries(from *state, i int) []try {
 	s.topBit = s.topBit || look.topBit
 	from.outOfTokens = look.topBit
 	halts := moves == 0 || s.opt.Deadlock == DeadlockStuttering && moves == still
-	if s.opt.Deadlock != DeadlockOff && !look.topBit && halts && !s.isFinal(from.cells) {
+	checksDeadlock := s.opt.Deadlock != DeadlockOff && !from.outOfTokens
+	if checksDeadlock && halts && !s.isFinal(from.cells) {
 		s.sight(s.deadlock, sighting{level: from.level, from: i})
 	}
 	return all

@@ -72,8 +72,16 @@ var errNoTimedProperty = errors.New("the requested properties are not checked in
 
 // timedPlan plans a variation of p's request, without what a timed check cannot do.
 func (p *Plan) timedPlan(req Request) (*Plan, error) {
-	req.Timed, req.Deadlock, req.Outage, req.OutageKind, req.MaxFailover = true, nil, "", "", ""
-	req.RunDir, req.Resume, req.AllShortest, req.Next, req.Prove = "", false, false, 0, false
+	req.Timed = true
+	req.Deadlock = nil
+	req.Outage = ""
+	req.OutageKind = ""
+	req.MaxFailover = ""
+	req.RunDir = ""
+	req.Resume = false
+	req.AllShortest = false
+	req.Next = 0
+	req.Prove = false
 	req.Properties = slices.DeleteFunc(slices.Clone(req.Properties), func(name string) bool {
 		return slices.ContainsFunc(p.Model.Properties, func(r *murphi.Rule) bool {
 			return r.Prop == murphi.Liveness && r.Title == respell(name, p.Properties)

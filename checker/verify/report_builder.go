@@ -72,7 +72,9 @@ func (b reportBuilder) noteHowFound() {
 
 // noteRemark adds the catalogue's note on the lock, unless it suggests faults that the check has already.
 func (b reportBuilder) noteRemark() {
-	r, remark, suggested := b.report, b.Entry.Remark, b.Entry.RemarkSuggests
+	r := b.report
+	remark := b.Entry.Remark
+	suggested := b.Entry.RemarkSuggests
 	isOff := func(kind string) bool { return !b.Enables(kind) }
 	hasSuggested := suggested != nil && !slices.ContainsFunc(suggested, isOff)
 	if remark == "" || hasSuggested || r.Result.Verdict == checker.Incomplete {
@@ -82,7 +84,8 @@ func (b reportBuilder) noteRemark() {
 
 	// Other faults qualify a SAFE, but distract from a run that needs none of them, if the user chose its faults.
 	choseFaults := b.Asked.Faults != "" || b.Asked.Timed
-	if suggested != nil && choseFaults && r.Violation() != nil && !slices.ContainsFunc(suggested, r.Involves) {
+	runNeedsNone := suggested != nil && r.Violation() != nil && !slices.ContainsFunc(suggested, r.Involves)
+	if choseFaults && runNeedsNone {
 		r.Background = append(r.Background, remark)
 	}
 }

@@ -30,11 +30,12 @@ func Export(m *syntax.Model, opt ExportOptions) string {
 	x := &exporter{opt: opt}
 	hasFaults := m.Annotated() && len(m.FaultKinds()) > 0
 	hasOptional := slices.ContainsFunc(m.Rules, func(r *syntax.Rule) bool { return r.Ann.Optional })
-	if !opt.WithoutLiveness && x.keepsLiveness(m) && (hasFaults || hasOptional) {
+	exportsLiveness := !opt.WithoutLiveness && x.keepsLiveness(m)
+	if exportsLiveness && (hasFaults || hasOptional) {
 		x.calm = (&configurer{model: m}).freshName("calm")
 	}
 	var outOfTokens *syntax.Func
-	if !opt.WithoutLiveness && x.keepsLiveness(m) {
+	if exportsLiveness {
 		outOfTokens = outOfTokensFunc(m)
 	}
 	if outOfTokens != nil {

@@ -78,7 +78,9 @@ func Except(r *report.Report) (clause string, more int) {
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", 0
 	}
-	if len(breaking(e.Faults)) == 0 && !losesUpdate(e.Reading) && !extraClientBreaks(e) && !crossesResources(e) {
+	faultBreaks := len(breaking(e.Faults)) > 0
+	jobBreaks := losesUpdate(e.Reading) || crossesResources(e)
+	if !faultBreaks && !jobBreaks && !extraClientBreaks(e) {
 		return "", 0
 	}
 

@@ -59,7 +59,8 @@ func leftVariable(m *syntax.Model, client *syntax.Type) *syntax.VarDecl {
 		return nil
 	}
 	for _, v := range m.Vars {
-		if v.Role == "left" && v.Type.Kind == syntax.Array && v.Type.Index == client && v.Type.Elem == syntax.Boolean {
+		isFlagPerClient := v.Type.Kind == syntax.Array && v.Type.Index == client && v.Type.Elem == syntax.Boolean
+		if v.Role == "left" && isFlagPerClient {
 			return v
 		}
 	}

@@ -73,7 +73,8 @@ func (s *System) stuckClients(t *checker.Trace) (names []string) {
 
 	stuck := s.alwaysBusy(state)
 	for c, party := range parties {
-		if stuck>>c&1 == 1 && party != "" && isClient(party) && !slices.Contains(names, party) {
+		isStuckClient := stuck>>c&1 == 1 && party != "" && isClient(party)
+		if isStuckClient && !slices.Contains(names, party) {
 			names = append(names, party)
 		}
 	}
