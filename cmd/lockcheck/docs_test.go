@@ -1,11 +1,13 @@
 package main
 
 import (
+	"archive/zip"
 	"flag"
 	"fmt"
 	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -88,19 +90,21 @@ func TestDocsSpeedFigures(t *testing.T) {
 	pages := manual(t)
 	_, section, _ := strings.Cut(pages["../../README.md"], "\n## Speed\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	tables, _, _ := strings.Cut(pages["../../docs/internals/performance.md"], "### Rumur on public models")
+	own, public, _ := strings.Cut(pages["../../docs/internals/performance.md"], "### Rumur on public models")
 
 	// Each pattern captures the figures whose lowest and highest the claim gives.
 	const ratios = ` \|.* (\S+) to (\S+) \|\n`
-	for claim, pattern := range map[string]string{
-		"verdict in %[1]v CPU":           `\| .check ttl. \| (\S+)`,
-		"five locks takes %[1]v.":        `\n\| 2 \| \d+ \| (\S+)`,
-		"Rumur takes %.0f to %.0f times": `\| Rumur, \w+ \| \S+ \| \S+ \| (\S+)`,
-		"Spin takes %.0f to %.0f times":  `Spin, (?:processes|one process, \w+ first)` + ratios,
-		"or %v to %v times with partial": `partial-order reduction` + ratios,
+	const rumurRatio = `\| Rumur, \w+ \| \S+ \| \S+ \| (\S+)`
+	for _, c := range []struct{ claim, tables, pattern string }{
+		{"verdict in %[1]v CPU", own, `\| .check ttl. \| (\S+)`},
+		{"five locks takes %[1]v.", own, `\n\| 2 \| \d+ \| (\S+)`},
+		{"Rumur takes %.0f to %.0f times", own, rumurRatio},
+		{"%.0f to %.0f times on public", public, rumurRatio},
+		{"Spin takes %.0f to %.0f times", own, `Spin, (?:processes|one process, \w+ first)` + ratios},
+		{"or %v to %v times with partial", own, `partial-order reduction` + ratios},
 	} {
 		var figures []float64
-		for _, row := range regexp.MustCompile(pattern).FindAllStringSubmatch(tables, -1) {
+		for _, row := range regexp.MustCompile(c.pattern).FindAllStringSubmatch(c.tables, -1) {
 			for _, text := range row[1:] {
 				figure, err := strconv.ParseFloat(text, 64)
 				noError(t, err)
@@ -108,9 +112,9 @@ func TestDocsSpeedFigures(t *testing.T) {
 			}
 		}
 		if figures == nil {
-			t.Fatalf("no row of performance.md matches %s", pattern)
+			t.Fatalf("no row of performance.md matches %s", c.pattern)
 		}
-		if want := fmt.Sprintf(claim, slices.Min(figures), slices.Max(figures)); !strings.Contains(section, want) {
+		if want := fmt.Sprintf(c.claim, slices.Min(figures), slices.Max(figures)); !strings.Contains(section, want) {
 			t.Errorf("README.md does not say %q, as performance.md does", want)
 		}
 	}
@@ -129,7 +133,7 @@ func TestDocsLinks(t *testing.T) {
 			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s: broken link: %v", page, err)
 			}
-			if text, ok := pages[target]; ok && match[2] != "" && !hasHeading(text, match[2]) {
+			if text, ok := pages[target]; ok && match[2] != "" && !slices.Contains(anchors(text), match[2]) {
 				t.Errorf("%s: %s has no heading #%s", page, target, match[2])
 			}
 		}
@@ -139,16 +143,53 @@ func TestDocsLinks(t *testing.T) {
 	}
 }
 
-// hasHeading reports whether a page has a heading to which GitHub gives this anchor.
-func hasHeading(page, anchor string) bool {
-	punctuation := regexp.MustCompile(`[^\w -]`)
-	for line := range strings.Lines(strings.ToLower(page)) {
-		title := strings.TrimSpace(punctuation.ReplaceAllString(line, ""))
-		if strings.HasPrefix(line, "#") && strings.ReplaceAll(title, " ", "-") == anchor {
-			return true
+// Other sites link to the manual, so its pages and headings outlast an edit.
+func TestDocsKeepLinksOfLastRelease(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	pages := manual(t)
+	releases := regexp.MustCompile(`\.\d+ is ([0-9a-f]{7,})`).FindAllStringSubmatch(pages["../../docs/reference/compatibility.md"], -1)
+	if releases == nil {
+		t.Fatal("compatibility.md lists no releases")
+	}
+	commit := releases[len(releases)-1][1]
+	zipped := filepath.Join(t.TempDir(), "manual.zip")
+	git := exec.CommandContext(t.Context(), "git", "-C", "../..", "archive", "-o", zipped, commit, "README.md", "docs/*/*.md")
+	if output, err := git.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", git, err, output)
+	}
+	released, err := zip.OpenReader(zipped)
+	noError(t, err)
+	defer func() { noError(t, released.Close()) }()
+
+	for _, file := range released.File {
+		if file.FileInfo().IsDir() {
+			continue
+		}
+		text, err := fs.ReadFile(released, file.Name)
+		noError(t, err)
+		current := anchors(pages["../../"+file.Name])
+		for _, anchor := range anchors(string(text)) {
+			if !slices.Contains(current, anchor) {
+				t.Errorf("%s#%s is gone; keep the heading, or put <a id=%[2]q></a> beside its topic", file.Name, anchor)
+			}
 		}
 	}
-	return false
+}
+
+// anchors returns the link targets of a page: those that GitHub gives its headings, and explicit ones.
+func anchors(page string) (names []string) {
+	prose := regexp.MustCompile("(?s)```.*?```").ReplaceAllString(strings.ToLower(page), "")
+	punctuation := regexp.MustCompile(`[^\w -]`)
+	for line := range strings.Lines(prose) {
+		if strings.HasPrefix(line, "#") {
+			title := strings.TrimSpace(punctuation.ReplaceAllString(line, ""))
+			names = append(names, strings.ReplaceAll(title, " ", "-"))
+		}
+	}
+	for _, match := range regexp.MustCompile(`<a id="([^"]+)">`).FindAllStringSubmatch(prose, -1) {
+		names = append(names, match[1])
+	}
+	return names
 }
 
 // Messages, help texts and comments name pages by their path in the repository.
