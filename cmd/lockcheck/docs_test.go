@@ -153,7 +153,7 @@ func TestDocsKeepLinksOfLastRelease(t *testing.T) {
 	}
 	commit := releases[len(releases)-1][1]
 	zipped := filepath.Join(t.TempDir(), "manual.zip")
-	git := exec.CommandContext(t.Context(), "git", "-C", "../..", "archive", "-o", zipped, commit, "README.md", "docs/*/*.md")
+	git := exec.CommandContext(t.Context(), "git", "-C", "../..", "archive", "-o", zipped, commit, "README.md", ":(glob)docs/**/*.md")
 	if output, err := git.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v\n%s", git, err, output)
 	}
@@ -167,7 +167,9 @@ func TestDocsKeepLinksOfLastRelease(t *testing.T) {
 		}
 		text, err := fs.ReadFile(released, file.Name)
 		noError(t, err)
-		current := anchors(pages["../../"+file.Name])
+		page, err := os.ReadFile("../../" + file.Name)
+		noError(t, err)
+		current := anchors(string(page))
 		for _, anchor := range anchors(string(text)) {
 			if !slices.Contains(current, anchor) {
 				t.Errorf("%s#%s is gone; keep the heading, or put <a id=%[2]q></a> beside its topic", file.Name, anchor)
