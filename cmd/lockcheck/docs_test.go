@@ -143,7 +143,7 @@ func TestDocsLinks(t *testing.T) {
 	}
 }
 
-// Other sites link to the manual, so its pages and headings outlast an edit.
+// A removed page or heading would break links from outside the repository.
 func TestDocsKeepLinksOfLastRelease(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	pages := manual(t)
