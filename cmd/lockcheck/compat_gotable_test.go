@@ -16,6 +16,7 @@ func TestReleaseGoTableKeepsItsBaseline(t *testing.T) {
 	passesStoredGoTests(t, "testdata/compat/0.10.0/", "optional_test.go")
 	passesStoredGoTests(t, "testdata/compat/0.11.0/", "fair_test.go")
 	passesStoredGoTests(t, "testdata/compat/0.12.0/", "events_test.go")
+	passesStoredGoTests(t, "testdata/compat/0.13.0/", "findings_test.go")
 }
 
 func passesStoredGoTests(t *testing.T, samples, tableTest string) {

@@ -248,6 +248,31 @@ func TestTwelfthReleaseFilesOpen(t *testing.T) {
 	expect(1, fenced)
 }
 
+func TestThirteenthReleaseFilesOpen(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	expect := inSamplesOf(t, "0.13.0")
+	const (
+		own    = "check own.murphi --deadlock stuck --quiet"
+		fenced = "check my-lock.murphi --fencing --quiet --faults "
+		table  = "compare my-lock.murphi --faults pause,crash --clients 2 --baseline lockcheck-baseline.json"
+	)
+	expect(0, own, fenced+"pause", table+" --fencing", "compare suite.yaml --baseline suite-baseline.json")
+	expect(1, own+" --wake forgets", table)
+	expect(1, fenced+"pause --property no-cross-resource-stale-write", fenced+"pause --bug late-write", fenced+"crash")
+	expect(1, "check my-heartbeat.murphi --quiet", "check my-zkqueue.murphi --quiet")
+	expect(1, "replay findings-v2.json my-lock.murphi", "replay no-lock.itf.json my-lock.murphi", "replay deadlock.json own.murphi")
+
+	noError(t, os.Mkdir("part", 0o755))
+	noError(t, os.Rename("part-observer.murphi", "part/observer.murphi"))
+	expect(0, fenced+"pause")
+
+	model := fileContents(t, "own.murphi")
+	noError(t, os.WriteFile("own.murphi", bytes.ReplaceAll(model, []byte("--! final"), nil), 0o644))
+	expect(1, own)
+	noError(t, os.WriteFile("own.murphi", bytes.ReplaceAll(model, []byte(" optional"), nil), 0o644))
+	expect(0, own+" --wake forgets")
+}
+
 // keyPaths lists the keys of a JSON value at any depth, such as .fix.command.
 func keyPaths(prefix string, value any) (paths []string) {
 	switch value := value.(type) {
