@@ -26,7 +26,7 @@ func (run *Run) Deadlocked(kind Deadlock) bool {
 // isFinal reports whether a final cover holds in a state, so that a run may end there.
 func (m *machine) isFinal(state []cell) bool {
 	for _, p := range m.model.Properties {
-		if !p.Ann.Final {
+		if !p.Ann.Final || p.SwitchedOff() {
 			continue
 		}
 		for _, args := range m.instances(p, state) {

@@ -17,8 +17,8 @@ func (r *run) mint(e *murphi.Binary) int64 {
 	v, t := r.value(e.X), e.Of()
 	for _, n := range r.live(t) {
 		if n > v {
-			r.fail(murphi.MintBelowLive, e, "%s generates a token from %s, but %s is a live value of %s",
-				murphi.PrintExpr(e), r.token(v), r.token(n), t)
+			r.fail(murphi.MintBelowLive, e, "%s counts on from %s although the token %s exists, so tokens can go back",
+				murphi.PrintExpr(e), r.token(v), r.token(n))
 		}
 	}
 	if r.ranks {

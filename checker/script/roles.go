@@ -22,7 +22,8 @@ const (
 
 // classes maps the roles of rules to their classes.
 var classes = map[string]class{
-	"expire": expire, "timer": timer, "fallback": fallback, "optional": optional, "acquire": acquire, "resume": resume,
+	"expire": expire, "timer": timer, "fallback": fallback, "deferred": optional, "optional": optional,
+	"acquire": acquire, "resume": resume,
 }
 
 func classOf(r *murphi.Rule) class {

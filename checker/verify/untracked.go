@@ -39,9 +39,15 @@ func (p *Plan) unrequestedExtras() (names []string) {
 
 // untrack applies [murphi.Untrack] to the named properties of a model that is not checked yet.
 func untrack(m *syntax.Model, names []string) {
+	isNamed := map[string]bool{}
+	for _, name := range names {
+		isNamed[name] = true
+	}
+	var invariants []*syntax.Rule
 	for _, item := range m.Items {
-		if property, isRule := item.(*syntax.Rule); isRule && isExtra(property) && slices.Contains(names, property.Name) {
-			murphi.Untrack(m, property)
+		if property, isRule := item.(*syntax.Rule); isRule && isExtra(property) && isNamed[property.Name] {
+			invariants = append(invariants, property)
 		}
 	}
+	murphi.UntrackAll(m, invariants)
 }

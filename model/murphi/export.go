@@ -100,8 +100,7 @@ func (x *exporter) keepsLiveness(m *syntax.Model) bool {
 func (x *exporter) keeps(r *syntax.Rule) bool {
 	switch r.Prop {
 	case syntax.Cover:
-		applies, conditional := syntax.ConstValue(r.Ann.When)
-		return !x.opt.WithoutCovers && !r.Uncalled && (!conditional || applies != 0)
+		return !x.opt.WithoutCovers && !r.SwitchedOff()
 	case syntax.Liveness:
 		return !x.opt.WithoutLiveness && x.chosen(r)
 	case syntax.Invariant:

@@ -38,4 +38,8 @@ type Failure struct {
 	At     syntax.Span // the expression or statement that failed
 	Assert int         // AssertFailed: index in Model.Asserts; else -1
 	Detail string      // with the values, for people
+	// Lowered is the last statement of a replayed run that lowers Counter, the variable from which
+	// a MintBelowLive issues its token. Both are zero if there is none.
+	Lowered syntax.Span
+	Counter string
 }

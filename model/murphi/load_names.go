@@ -28,13 +28,13 @@ func hideLibraryNames(m *syntax.Model) (warnings syntax.Diagnostics) {
 	inLibrary := func(n syntax.Node) bool { return library[n.Place().Start.File] }
 	own := map[globalName]syntax.Node{}
 	inspectGlobals(m, func(g globalName, n syntax.Node) {
-		if !inLibrary(n) {
+		if !inLibrary(n) && (own[g] == nil || !isAssertion(n)) {
 			own[g] = n
 		}
 	})
 	names, durations := map[string]string{}, map[string]string{}
 	inspectGlobals(m, func(g globalName, n syntax.Node) {
-		if own[g] == nil || !inLibrary(n) {
+		if own[g] == nil || !inLibrary(n) || isAssertion(own[g]) && !isAssertion(n) {
 			return
 		}
 		warnings = append(warnings, syntax.Diagnostic{Severity: syntax.Warning, Span: own[g].Place(), Code: "name",
@@ -52,6 +52,8 @@ func hideLibraryNames(m *syntax.Model) (warnings syntax.Diagnostics) {
 			n.Flag = g.name
 		case *syntax.Rule:
 			n.Name = g.name
+		case *syntax.PropStmt:
+			n.Message = g.name
 		case *syntax.DurationAnn:
 			durations[n.Name] = strings.ToUpper(strings.ReplaceAll(g.name, "-", "_"))
 			n.Name = durations[n.Name]
@@ -93,7 +95,13 @@ func inspectGlobals(m *syntax.Model, visit func(globalName, syntax.Node)) {
 	for _, d := range m.Head.Durations {
 		visit(globalName{"flag", d.Flag()}, d)
 	}
+	visitAssertion := func(n syntax.Node) {
+		if isAssertion(n) {
+			visit(globalName{"property", n.(*syntax.PropStmt).Message}, n)
+		}
+	}
 	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+		syntax.Inspect(r.Body, visitAssertion)
 		if r.Kind == syntax.Property && r.Name != "" {
 			visit(globalName{"property", r.Name}, r)
 		}
@@ -103,6 +111,8 @@ func inspectGlobals(m *syntax.Model, visit func(globalName, syntax.Node)) {
 			visit(globalName{"name", *id}, item)
 		}
 		switch d := item.(type) {
+		case *syntax.Func:
+			syntax.Inspect(d.Body, visitAssertion)
 		case *syntax.ConstDecl:
 			if d.Param != nil {
 				visit(globalName{"flag", d.Param.Flag}, d.Param)
@@ -115,6 +125,13 @@ func inspectGlobals(m *syntax.Model, visit func(globalName, syntax.Node)) {
 			})
 		}
 	}
+}
+
+// isAssertion reports whether a node is an assert statement with a name. A result lists it as a property.
+// A user's assertion never displaces an invariant of the library, which a check may select by its name.
+func isAssertion(n syntax.Node) bool {
+	s, isProperty := n.(*syntax.PropStmt)
+	return isProperty && s.Prop == syntax.Invariant && s.Message != ""
 }
 
 // identifier returns the Murphi identifier that a node declares or refers to, or nil.

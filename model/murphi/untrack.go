@@ -10,79 +10,90 @@ import (
 // Untrack keeps the history flag of an invariant `!flag` from being set, so that a check which omits
 // that invariant does not visit each state once with the flag and once without. The invariant is then
 // meaningless. Untrack does nothing if anything else reads the flag. m must not be checked yet.
-func Untrack(m *syntax.Model, invariant *syntax.Rule) {
-	not, isUnary := invariant.Expr.(*syntax.Unary)
-	if !isUnary || not.Op != syntax.Not {
+func Untrack(m *syntax.Model, invariant *syntax.Rule) { UntrackAll(m, []*syntax.Rule{invariant}) }
+
+// UntrackAll is [Untrack] for several invariants, in one pass over the model.
+func UntrackAll(m *syntax.Model, invariants []*syntax.Rule) {
+	if len(invariants) == 0 {
 		return
 	}
-	flag, isName := not.X.(*syntax.Ident)
-	isHistory := func(item syntax.Item) bool {
-		v, isVar := item.(*syntax.VarDecl)
-		return isVar && v.Name == flag.Name && v.History
+	uses := usesOfNames(m)
+	removed := map[syntax.Stmt]bool{}
+	for _, invariant := range invariants {
+		flag := uses[negatedName(invariant.Expr)]
+		// Names are not resolved yet, so one that is declared twice may mean either.
+		isOnlyHistory := flag != nil && flag.isHistory && flag.declarations == 1
+		if isOnlyHistory && flag.mentions == flag.assignments+1 {
+			for _, setting := range flag.settings {
+				removed[setting] = true
+			}
+		}
 	}
-	if !isName || !slices.ContainsFunc(m.Items, isHistory) {
+	if len(removed) == 0 {
 		return
 	}
 
-	var settings []syntax.Stmt
-	reads := 0
-	inspectNodes(reflect.ValueOf(m), func(n syntax.Node) {
-		switch n := n.(type) {
-		case *syntax.Ident:
-			if n != flag && n.Name == flag.Name {
-				reads++
-			}
-		case *syntax.Assign:
-			dst, isName := n.Dst.(*syntax.Ident)
-			if value, isLiteral := n.Src.(*syntax.Ident); isName && isLiteral && dst.Name == flag.Name {
-				reads-- // the name on its left is visited next
-				if value.Name == "true" {
-					settings = append(settings, n)
-				}
-			}
-		}
-	})
-	if reads == 0 {
-		removeStatements(m, settings)
-	}
-}
-
-// removeStatements deletes statements from m, and each `if` that has no other effect.
-func removeStatements(m *syntax.Model, statements []syntax.Stmt) {
-	isRemoved := func(s syntax.Stmt) bool {
-		if branch, isIf := s.(*syntax.IfStmt); isIf && len(branch.Clauses) == 1 {
-			arm := branch.Clauses[0]
-			return len(arm.Body) == 1 && slices.Contains(statements, arm.Body[0]) && !mayHaveEffect(m, arm.Cond)
-		}
-		return slices.Contains(statements, s)
-	}
+	// An `if` around such a statement stays, because its condition may fail or have an effect.
 	inspectValues(reflect.ValueOf(m), func(v reflect.Value) {
 		if v.Type() == reflect.TypeFor[[]syntax.Stmt]() && v.CanAddr() {
 			body := v.Addr().Interface().(*[]syntax.Stmt)
-			*body = slices.DeleteFunc(*body, isRemoved)
+			*body = slices.DeleteFunc(*body, func(s syntax.Stmt) bool { return removed[s] })
 		}
 	})
 }
 
-// mayHaveEffect reports whether e calls a function that does more than return an expression without calls.
-func mayHaveEffect(m *syntax.Model, e syntax.Expr) bool {
-	return slices.ContainsFunc(calleesOf(e), func(name string) bool {
-		return !slices.ContainsFunc(m.Items, func(item syntax.Item) bool {
-			f, isFunc := item.(*syntax.Func)
-			if !isFunc || f.Name != name || len(f.Body) != 1 {
-				return false
+// negatedName returns the name in the expression `!name`, or "".
+func negatedName(e syntax.Expr) string {
+	not, isUnary := e.(*syntax.Unary)
+	if !isUnary || not.Op != syntax.Not {
+		return ""
+	}
+	if name, isName := not.X.(*syntax.Ident); isName {
+		return name.Name
+	}
+	return ""
+}
+
+// nameUses counts the occurrences of one name, in all scopes.
+type nameUses struct {
+	isHistory    bool // a global history variable has the name
+	declarations int
+	mentions     int           // in expressions, which includes the left of an assignment
+	assignments  int           // of another name to it
+	settings     []syntax.Stmt // those that assign true
+}
+
+func usesOfNames(m *syntax.Model) map[string]*nameUses {
+	uses := map[string]*nameUses{}
+	of := func(name string) *nameUses {
+		if uses[name] == nil {
+			uses[name] = &nameUses{}
+		}
+		return uses[name]
+	}
+
+	for _, item := range m.Items {
+		if v, isVar := item.(*syntax.VarDecl); isVar && v.History {
+			of(v.Name).isHistory = true
+		}
+	}
+	inspectNodes(reflect.ValueOf(m), func(n syntax.Node) {
+		switch n := n.(type) {
+		case *syntax.VarDecl, *syntax.Param, *syntax.AliasDecl, *syntax.Quantifier:
+			of(*identifier(n)).declarations++
+		case *syntax.Ident:
+			of(n.Name).mentions++
+		case *syntax.Assign:
+			target, isName := n.Dst.(*syntax.Ident)
+			value, isLiteral := n.Src.(*syntax.Ident)
+			if !isName || !isLiteral {
+				return
 			}
-			_, returns := f.Body[0].(*syntax.ReturnStmt)
-			return returns && calleesOf(f) == nil
-		})
-	})
-}
-
-func calleesOf(n syntax.Node) (names []string) {
-	inspectNodes(reflect.ValueOf(n), func(n syntax.Node) {
-		if call, isCall := n.(*syntax.Call); isCall {
-			names = append(names, call.Name)
+			of(target.Name).assignments++
+			if value.Name == "true" {
+				of(target.Name).settings = append(of(target.Name).settings, n)
+			}
 		}
 	})
-	return names
+	return uses
 }

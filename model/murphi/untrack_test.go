@@ -37,7 +37,7 @@ func TestUntrackRemovesOnlyWhatHasNoOtherEffect(t *testing.T) {
 		function sets(): boolean; begin x := true; return x; end;
 		`
 	for body, want := range map[string]string{
-		"if pure() then flag := true; end; x := false;": "x := false;",
+		"if pure() then flag := true; end; x := false;": "if pure() then end; x := false;",
 		"if sets() then flag := true; end;":             "if sets() then end;",
 		"if x then flag := true; else x := true; end;":  "if x then else x := true; end;",
 		"flag := false;": "flag := false;",

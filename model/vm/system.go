@@ -44,7 +44,8 @@ func (p *Program) Properties() []model.PropertyInfo {
 			kind = syntax.Invariant
 		}
 		infos = append(infos, model.PropertyInfo{
-			Name: t.rule.Title, Kind: kind, Instances: int(t.count), Tree: t.rule.Index, Final: t.rule.Ann.Final,
+			Name: t.rule.Title, Kind: kind, Instances: int(t.count), Tree: t.rule.Index,
+			Final: t.rule.Ann.Final && !t.rule.SwitchedOff(),
 		})
 	}
 	return infos

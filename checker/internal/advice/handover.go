@@ -29,7 +29,7 @@ func handover(ctx context.Context, check subject.Check) *checker.PropertyResult 
 		return nil
 	}
 	run := stagedRun{walk, check.Model.Rules}
-	ordinary := func(r *syntax.Rule) bool { return r.Reliable() && !r.HasRole("optional") }
+	ordinary := func(r *syntax.Rule) bool { return r.Reliable() && !r.Deferred() }
 	allowed := func(r *syntax.Rule) bool { return ordinary(r) && !r.HasRole("expire") }
 
 	// The first client acquires the lock.

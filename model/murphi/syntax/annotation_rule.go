@@ -153,7 +153,8 @@ var (
 	choiceParts = regexp.MustCompile(`^ *calls +(\w+) *\? *` + choiceWords + ` *: *` + choiceWords + ` *$`)
 )
 
-const choiceWords = `([\pL\pN][\pL\pN ,'-]*?)`
+// choiceWords allows the letters, marks and joiners of any script, with the punctuation inside a clause.
+const choiceWords = `([\pL\pN][\pL\pM\pN\pZ\p{Pd}\p{Pi}\p{Pf}\x{200C}\x{200D},'、，،]*?)`
 
 // callChoice parses `calls PROCEDURE ? WORDS : WORDS` between the braces at off and end.
 func (s *annScanner) callChoice(off, end int) TemplatePiece {

@@ -98,5 +98,16 @@ func (r *Rule) Reliable() bool { return r.Ann.Fault == nil && !r.Ann.Optional }
 // HasRole reports whether the rule's `role` annotation lists role.
 func (r *Rule) HasRole(role string) bool { return slices.Contains(r.Ann.Roles, role) }
 
+// Deferred reports whether the run that a result shows takes the rule only at a deadline. That is the
+// role deferred, whose first name was optional.
+func (r *Rule) Deferred() bool { return r.HasRole("deferred") || r.HasRole("optional") }
+
+// SwitchedOff reports whether a property or cover has a `when`, `when-called` or `when-several`
+// condition that is false with the model's constants. It is valid after Check.
+func (r *Rule) SwitchedOff() bool {
+	applies, isConditional := ConstValue(r.Ann.When)
+	return r.Uncalled || r.Absent || isConditional && applies == 0
+}
+
 // SetActorParam records the result of [Rule.ActorParam], for the type checker.
 func (r *Rule) SetActorParam(i int) { r.actor = i + 1 }

@@ -104,7 +104,7 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 
 	r.Qualifier = r.Qualifier.And(c.restricted())
 	mistakes := c.findPitfalls(ctx, res)
-	setCaveats(r, c.missedCovers(res), c.unjudged(res), neverFired(untested), c.warnings(mistakes, true), c.unreachableHazards(res), c.conditions())
+	setCaveats(r, c.missedCovers(res), c.unjudged(res), neverFired(untested), c.warnings(mistakes, true), c.hiddenHangs(res), c.unreachableHazards(res), c.conditions())
 
 	// A check of fairness is never vacuous: hazards are about safety, and starvation needs no fault.
 	r.Vacuous = ""

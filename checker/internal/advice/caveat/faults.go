@@ -186,7 +186,7 @@ func (c check) missedCovers(res *checker.Result) report.CaveatList {
 		copiedFromLibrary := c.Catalogued() && property.Title == words.TwoBelievers
 		judgesUsersCalls := !c.Library && property.Ann.WhenCalled != nil
 		fromLibrary := copiedFromLibrary || c.inLibrary(property.Start) && !judgesUsersCalls
-		if property.Ann.Hazard || subject.SwitchedOff(property) || fromLibrary {
+		if property.Ann.Hazard || property.SwitchedOff() || fromLibrary {
 			continue
 		}
 		names = append(names, property.Title)
@@ -252,7 +252,7 @@ func (c check) voluntaryStarvation(violation *checker.PropertyResult) report.Cav
 
 	for _, step := range trace.Instances[*trace.Loop:] {
 		rule := c.Model.Rules[step.Rule]
-		if rule.HasRole("optional") || rule.Ann.Optional {
+		if rule.Deferred() || rule.Ann.Optional {
 			const why = "A client that always gives up waiting counts as starved, even if the lock is fair."
 			return list(report.CaveatApproximate, "The loop has the optional step "+rule.Title+". "+why)
 		}

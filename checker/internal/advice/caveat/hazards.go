@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi/syntax"
 )
@@ -17,7 +16,7 @@ func (c check) userHazards(res *checker.Result) (reached, missed []*syntax.Rule)
 	}
 	for _, r := range c.Model.Properties {
 		i := slices.IndexFunc(res.Covers, func(q checker.CoverResult) bool { return q.Name == r.Title })
-		if !r.Ann.Hazard || subject.SwitchedOff(r) || i < 0 {
+		if !r.Ann.Hazard || r.SwitchedOff() || i < 0 {
 			continue
 		}
 		if res.Covers[i].Reached {

@@ -10,7 +10,13 @@ import (
 )
 
 // Procedures of part/observer.murphi. They are known by name, because a model may have the part inlined.
-const noteAccept, noteStop = "note_accept", "note_stop"
+const (
+	noteAccept  = "note_accept"
+	noteGrant   = "note_grant"
+	noteLeave   = "note_leave"
+	noteRequest = "note_request"
+	noteStop    = "note_stop"
+)
 
 // Covers of part/observer.murphi.
 const (

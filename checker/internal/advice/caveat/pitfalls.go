@@ -52,7 +52,8 @@ func AddRunTimeError(config *subject.Config, figures *report.Report, res *checke
 // pitfalls returns the caveats about likely mistakes in a user's model. res is nil for figures,
 // which claim safety up to their limits.
 func (c check) pitfalls(ctx context.Context, res *checker.Result) report.CaveatList {
-	return c.warnings(c.findPitfalls(ctx, res), res == nil || res.Verdict == checker.Safe)
+	found := c.warnings(c.findPitfalls(ctx, res), res == nil || res.Verdict == checker.Safe)
+	return append(found, c.hiddenHangs(res)...)
 }
 
 // findPitfalls searches a user's model for the mistakes that could explain its result. res is nil

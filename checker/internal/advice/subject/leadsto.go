@@ -10,7 +10,7 @@ import (
 // follow.
 func Triggers(m *syntax.Model) []*syntax.Rule {
 	return slices.DeleteFunc(slices.Clone(m.Properties), func(r *syntax.Rule) bool {
-		return r.Ann.LeadsTo == nil || SwitchedOff(r)
+		return r.Ann.LeadsTo == nil || r.SwitchedOff()
 	})
 }
 

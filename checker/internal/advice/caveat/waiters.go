@@ -1,0 +1,67 @@
+package caveat
+
+import (
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi/syntax"
+)
+
+// hiddenHangs warns of what keeps a model with the observer from finding a missed wake-up. Released
+// models have both gaps and pass their gates, so the caveats are of the kind that no gate rejects.
+// res is nil for figures.
+func (c check) hiddenHangs(res *checker.Result) (all report.CaveatList) {
+	hasObserver := c.procedure(noteAccept) != nil && c.procedure(noteRequest) != nil
+	if !hasObserver || res != nil && violatesKind(res, "liveness") {
+		return nil
+	}
+
+	waits := c.firstCaller(noteRequest)
+	if waits != nil && c.checksLiveness() && c.firstCaller(noteLeave) == nil {
+		problem := "No client ever leaves, so this check cannot find a waiter that is never woken."
+		all = append(all, approximation(waits, problem, "Copy the rule Leave and the function runs from a new `lockcheck init --model`."))
+	}
+	for _, r := range c.Model.Rules {
+		if r.HasRole("optional") && r.Reliable() && !c.inLibrary(r.Start) {
+			problem := "`role optional` changes no verdict, so " + c.locate(r) + " counts as a sure way out of a wait."
+			all = append(all, approximation(r, problem, "Write `optional` if the lock must work without it, or else `role deferred`."))
+		}
+	}
+	return all
+}
+
+func approximation(r *syntax.Rule, problem, fix string) report.Caveat {
+	return located(report.Caveat{Kind: report.CaveatApproximate, Text: problem + " " + fix}, r, fix)
+}
+
+func (c check) checksLiveness() bool {
+	return slices.ContainsFunc(c.Model.Properties, func(r *syntax.Rule) bool {
+		return r.Prop == syntax.Liveness && slices.Contains(c.Properties, r.Title)
+	})
+}
+
+// firstCaller returns the first rule that calls a procedure of the observer, directly or through the
+// model's own functions. It returns nil if none does.
+func (c check) firstCaller(procedure string) *syntax.Rule {
+	visited := map[*syntax.Func]bool{c.procedure(noteGrant): true} // which calls note_request itself
+	found := false
+	var visit func(syntax.Node)
+	visit = func(n syntax.Node) {
+		callee, _ := syntax.Callee(n)
+		if callee == nil || visited[callee] {
+			return
+		}
+		visited[callee] = true
+		found = found || callee.Name == procedure
+		syntax.Inspect(callee.Body, visit)
+	}
+
+	for _, r := range c.Model.Rules {
+		syntax.Inspect(r.Body, visit)
+		if found {
+			return r
+		}
+	}
+	return nil
+}
