@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // InternalError is a mistake of lockcheck itself: a panic in its own code, or
@@ -51,8 +52,16 @@ func newSpecError(t *Trace) *SpecError {
 	return e
 }
 
+// Place returns where the mistake is. For a counter that goes back, that is where it was lowered.
+func (e *SpecError) Place() syntax.Pos {
+	if e.Failure.Counter != "" {
+		return e.Failure.Lowered.Start
+	}
+	return e.Failure.At.Start
+}
+
 func (e *SpecError) Error() string {
-	at := e.Failure.At.Start
+	at := e.Place()
 	reason := e.Failure.Detail
 	switch {
 	case reason != "":

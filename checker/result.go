@@ -57,6 +57,8 @@ type Result struct {
 	PlainTypes []string `json:",omitempty"`
 	// PlainCause is the file and line at which it breaks them.
 	PlainCause string `json:",omitempty"`
+	// PlainCounter is the counter that this line lowers, if that is how it breaks them.
+	PlainCounter string `json:",omitempty"`
 }
 
 // DurationStatus says whether the properties that hold in an untimed result hold with its durations.

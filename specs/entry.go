@@ -114,6 +114,8 @@ type Entry struct {
 	Language string `yaml:"language"`
 	// Replacement is inherited like Recipe.
 	Replacement Replacement `yaml:"replacement"`
+	// Remedies says, by property, what a product's user does about a violation that no repair stops.
+	Remedies map[string]string `yaml:"remedies"`
 	// Weakened lists changes that each make a safe protocol unsafe. Every safe
 	// protocol has at least one.
 	Weakened []Weakening `yaml:"weakened"`

@@ -49,6 +49,8 @@ type Compared struct {
 	Ambiguity    string
 	// BrokenTokens says that the check has no report only because the model's token does not always rise.
 	BrokenTokens bool
+	// TokenFault is the part of Skipped that says where a counter goes back, or is empty.
+	TokenFault string
 
 	// Cell is the check's place in a table. It is zero for a check of a suite.
 	Cell CellID

@@ -60,6 +60,8 @@ type Exposure struct {
 	VersionCheck bool
 	// Replacement is another lock, for the faults that no repair of this one stops. It may be nil.
 	Replacement *Replacement
+	// Remedies is the product's own advice, by property, for a violation that no repair stops.
+	Remedies map[string]string
 }
 
 // Best returns the repair that every command names first, or nil.
@@ -169,6 +171,8 @@ type Fix struct {
 	Introduces []FaultEffect
 	// NeedsFault says that the repair only stops the violation that happens without any fault.
 	NeedsFault bool
+	// FailsAssertion says that Property holds under Command, but the assertion of the first finding fails.
+	FailsAssertion bool
 	// Unverified says that Command is not known to be SAFE.
 	Unverified bool
 }

@@ -13,5 +13,5 @@ func FailsStep(p checker.PropertyResult) bool {
 
 // WritesWithoutLock reports whether a property is the observer's assertion, and is violated.
 func WritesWithoutLock(p checker.PropertyResult) bool {
-	return p.Decision == checker.Violated && p.Kind == "assert" && p.Name == words.WriteWithoutLock
+	return p.Decision == checker.Violated && p.Kind == "assert" && words.IsWriteWithoutLock(p.Name)
 }

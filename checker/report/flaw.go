@@ -7,6 +7,8 @@ type Flaw struct {
 	// Repair stops the run of the first flaw, and leaves this one. It is nil for a run of the user's own check.
 	Repair *Fix
 	Claim  Claim
+	// Size holds the flags of its check, such as "--clients 2", if that is smaller than the request.
+	Size string
 }
 
 // Flaws returns the findings of a report, beginning with its own [Report.Violation]. It returns nil if

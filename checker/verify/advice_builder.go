@@ -49,7 +49,7 @@ func (b adviceBuilder) addAdvice(ctx context.Context) error {
 	}
 
 	budgeted := probe.WithBudget(ctx, adviceWork+probe.Work(r.Result))
-	small, repairs, err := b.addExposureOfSmallest(budgeted, check)
+	small, repairs, err := b.addExposureOfSmallest(budgeted, check, addExposure)
 	if err != nil {
 		return err
 	}
@@ -110,19 +110,22 @@ func (b adviceBuilder) decidesEverything() bool {
 	return !b.plan.Request.Quick && !b.plan.Request.Selected
 }
 
-// addExposureOfSmallest is [addExposure] on the smallest check that shows the same violation, such
+// An exposureSearch sets the Exposure of a report, as [addExposure] does.
+type exposureSearch func(context.Context, subject.Check, *report.Report) (*repair.Search, error)
+
+// addExposureOfSmallest runs add on the smallest check that shows the same violation, such
 // as one with two clients instead of four. It returns the check that it used.
-func (b adviceBuilder) addExposureOfSmallest(ctx context.Context, check subject.Check) (subject.Check, *repair.Search, error) {
+func (b adviceBuilder) addExposureOfSmallest(ctx context.Context, check subject.Check, add exposureSearch) (subject.Check, *repair.Search, error) {
 	r := b.report
 	small, sizeFlags := adviceSize(ctx, check, r)
-	repairs, err := addExposure(ctx, small, r)
+	repairs, err := add(ctx, small, r)
 	if err != nil || r.Exposure == nil {
 		return small, repairs, err
 	}
 
 	fixNeedsSmallSize := sizeFlags != "" && advice.FailsAt(ctx, check, r.Exposure.Fix, r.Result.States)
 	if fixNeedsSmallSize {
-		repairs, err = addExposure(ctx, check, r)
+		repairs, err = add(ctx, check, r)
 		return check, repairs, err
 	}
 	r.Exposure.Size = sizeFlags

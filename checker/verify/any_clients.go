@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 )
@@ -156,16 +157,20 @@ func (p *Plan) withClients(n int) (*Plan, error) {
 		return &exact, nil
 	}
 
-	var exact *Plan
-	var err error
+	req := p.Request
+	req.AnyClients = ""
 	change := subject.Change{Task: "--clients " + strconv.Itoa(n)}
 	if flag := p.Target.clientsFlag(); flag != "" {
 		change.Params = map[string]string{flag: strconv.Itoa(n)}
-		exact, err = p.with(change)
+		p.overrideParams(&req, change.Params)
+	}
+
+	var exact *Plan
+	var err error
+	if sized := p.Target.sizedFor(n); sized != p.Target {
+		exact, err = sized.newPlan(req, change)
 	} else {
-		req := p.Request
-		req.AnyClients = ""
-		exact, err = p.Target.resizedTo(n).newPlan(req, change)
+		exact, err = p.with(change)
 	}
 	if err != nil {
 		return nil, err
@@ -178,12 +183,41 @@ func (p *Plan) withClients(n int) (*Plan, error) {
 	return exact, nil
 }
 
-// resizedTo returns a copy of a target without a parameter for its clients, which has n of them.
-func (t *Target) resizedTo(n int) *Target {
+// sizedFor returns t if it can have n clients, and otherwise a resized copy. A parameter's range is
+// exceeded only as far as a verdict needs it.
+func (t *Target) sizedFor(n int) *Target {
+	flag := t.clientsFlag()
+	_, most := proof.Range(t.Peek(), flag)
+	needsWiderRange := n > most && n <= verdict.LivenessClients
+	if flag != "" && !needsWiderRange {
+		return t.namingAtLeast(n)
+	}
+
 	resized := t.withModel(t.Peek().Clone())
 	resized.resized = true
 	resized.err = proof.Resize(resized.parsed, n)
 	return resized
+}
+
+// namingAtLeast returns t, unless its model has names for fewer than n clients. Then it returns a copy
+// without those names, which only decorate a trace.
+func (t *Target) namingAtLeast(n int) *Target {
+	if t.Err() != nil || !proof.LacksNames(t.Peek(), n) {
+		return t
+	}
+	unnamed := t.withModel(t.Peek().Clone())
+	unnamed.allowsBrokenTokens.Store(t.allowsBrokenTokens.Load())
+	proof.DropNames(unnamed.parsed)
+	return unnamed
+}
+
+// requestedClients returns the number that a request gives the parameter for the clients, or 0.
+func (t *Target) requestedClients(req *Request) int {
+	if len(req.Params) == 0 || t.Err() != nil {
+		return 0
+	}
+	n, _ := strconv.Atoi(strings.TrimSpace(req.Params[t.clientsFlag()]))
+	return n
 }
 
 // answersAnyClients reports whether res, which may be nil, is the result of a request with AnyClients.

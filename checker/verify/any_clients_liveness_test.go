@@ -100,3 +100,21 @@ func TestOnlyAnUngatedCellMayGiveUpOnThreeClients(t *testing.T) {
 		}
 	}
 }
+
+func TestThreeClientsAreSearchedBeyondTheRange(t *testing.T) {
+	narrow := func(model string) string { return strings.Replace(model, "1..5", "1..2", 1) }
+	for name, c := range map[string]struct {
+		model string
+		want  checker.Verdict
+	}{
+		"three get stuck":         {narrow(jamming(2, 3)), checker.Unsafe},
+		"only four do":            {narrow(jamming(2, 4)), checker.Safe},
+		"the model refuses three": {narrow(jamming(2, 4)) + `const MANY: N > 2; --! refuses "too many"`, checker.Incomplete},
+	} {
+		for _, clients := range []string{"3", "any"} {
+			if res := resultOf(t, c.model, verify.Param("clients", clients)); res.Verdict != c.want {
+				t.Errorf("%s, --clients %s: got %v, want %v", name, clients, res.Verdict, c.want)
+			}
+		}
+	}
+}

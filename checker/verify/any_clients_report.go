@@ -52,10 +52,11 @@ func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *rep
 // exactSize returns the [report.Report.ExactSize] of a result.
 func (p *Plan) exactSize(res *checker.Result) string {
 	flag := p.Target.clientsFlag()
-	if flag == "" {
+	exact := p.exactPlan(res)
+	if flag == "" || exact.Target.resized {
 		return ""
 	}
-	clients := max(p.clients(), p.exactPlan(res).clients())
+	clients := max(p.clients(), exact.clients())
 	return fmt.Sprintf("--%s %d", flag, clients)
 }
 
@@ -66,7 +67,8 @@ func (p *Plan) exactCommand(n int) string {
 	req.AnyClients = ""
 	req.Limits = Limits{}
 	if flag := p.Target.clientsFlag(); flag != "" {
-		p.overrideParams(&req, map[string]string{flag: strconv.Itoa(n)})
+		_, most := proof.Range(p.Target.Peek(), flag)
+		p.overrideParams(&req, map[string]string{flag: strconv.Itoa(min(n, most))})
 	}
 	return p.commandFor(req)
 }

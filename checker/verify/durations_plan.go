@@ -117,7 +117,7 @@ func (p *Plan) searcher(res *checker.Result) *Plan {
 	p = p.exactPlan(res)
 	if res != nil && len(res.PlainTypes) > len(p.Target.plainTypes) {
 		if plain, err := p.withPlain(res.PlainTypes...); err == nil {
-			plain.Target.tokenPlace = res.PlainCause
+			plain.Target.tokenFault = tokenFault{res.PlainCause, res.PlainCounter}
 			return plain
 		}
 	}

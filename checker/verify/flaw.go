@@ -1,11 +1,14 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strconv"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/exposure"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
@@ -13,6 +16,7 @@ import (
 	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 )
 
@@ -35,8 +39,8 @@ func (b adviceBuilder) addSecondFlaw(ctx context.Context, small *Plan, repairs *
 	case fix != nil && !fix.Unverified && fix.Leaves != "":
 		return b.addFlawWith(ctx, small, fix)
 	case fix != nil && !fix.Unverified:
-		if r.Exposure.Size != "" && advice.StaysUnsafeAt(ctx, p.subject(), fix, r.Result.States) {
-			return b.addFlawWith(ctx, p, fix)
+		if larger := b.sizeThatStaysUnsafe(ctx, fix); larger != nil {
+			return b.addFlawWith(ctx, larger, fix)
 		}
 		return nil
 	case fix == nil && !hasGeneralAdvice(r):
@@ -52,8 +56,79 @@ func (b adviceBuilder) addSecondFlaw(ctx context.Context, small *Plan, repairs *
 		return nil
 	}
 	shown := advice.Showing(r, other, runner{p}.CommandWith(nil, other.Name))
-	r.FurtherFlaws = []report.Flaw{flawOf(shown, nil)}
-	return addCause(ctx, p.subject(), shown) // or its reader would blame a fault that only shortens the run
+	return b.addFlaw(ctx, p, shown, nil)
+}
+
+// sizeThatStaysUnsafe returns a size of the request at which a fix leaves a violation, although a
+// smaller check is SAFE with it. It returns nil if a short search finds none.
+func (b adviceBuilder) sizeThatStaysUnsafe(ctx context.Context, fix *report.Fix) *Plan {
+	p, r := b.plan, b.report
+	if r.Exposure.Size != "" && advice.StaysUnsafeAt(ctx, p.subject(), fix, r.Result.States) {
+		return p
+	}
+
+	// The run has as few clients as it needs, but Verify searches three.
+	const three = verdict.LivenessClients
+	if p.clients() >= three || b.requestedClients() < three || !exposure.MayNeedExtraClient(p.subject()) {
+		return nil
+	}
+	larger, err := p.withClients(three)
+	if err != nil || !advice.StaysUnsafeAt(ctx, larger.subject(), fix, repair.Quick.States) {
+		return nil
+	}
+	return larger
+}
+
+// requestedClients returns the number of clients that the user asked about.
+func (b adviceBuilder) requestedClients() int {
+	if res := b.report.Result; answersAnyClients(res) {
+		return mostClients(&Request{AnyClients: res.Proof.Asked})
+	}
+	return b.plan.clients()
+}
+
+// addFlaw adds a finding with its faults and its fix. shown is its report, found is the plan that has
+// its run, and applied is the repair of the first finding that this plan has, or nil.
+func (b adviceBuilder) addFlaw(ctx context.Context, found *Plan, shown *report.Report, applied *report.Fix) error {
+	flaw := flawOf(shown, applied)
+	flaw.Size = b.smallerSize(found)
+	b.report.FurtherFlaws = []report.Flaw{flaw}
+
+	// Without its faults, its reader would blame one that only shortens the run.
+	check := found.subject()
+	if err := addCause(ctx, check, shown); err != nil || shown.Result.PlainTypes != nil {
+		return err
+	}
+	ctx = probe.WithBudget(ctx, adviceWork)
+	_, repairs, err := adviceBuilder{found, shown, b.details}.addExposureOfSmallest(ctx, check, addOnlyFix)
+	if err != nil || shown.Exposure == nil || shown.Exposure.Fix != nil {
+		return err
+	}
+
+	// Every check has the assertions, so no repair of this finding alone makes one SAFE.
+	if first := b.report.Violation(); first.Kind == property.Assert && applied == nil {
+		shown.Exposure.Fix = repairs.FixBeside(ctx, first.Name)
+	}
+	return nil
+}
+
+// addOnlyFix is [addExposure] without trying other faults.
+func addOnlyFix(ctx context.Context, check subject.Check, r *report.Report) (repairs *repair.Search, err error) {
+	repairs = repair.New(check, r.Violation(), repair.Quick)
+	r.Exposure, err = exposure.OnlyFix(ctx, check, repairs)
+	return repairs, err
+}
+
+// smallerSize returns the flags by which a plan has fewer clients or nodes than the request, or "".
+func (b adviceBuilder) smallerSize(found *Plan) string {
+	size := map[string]string{}
+	if clients := found.clients(); clients > 0 && clients < b.requestedClients() {
+		size[cmp.Or(found.Target.clientsFlag(), "clients")] = strconv.Itoa(clients)
+	}
+	if nodes := found.Target.FlagOf("nodes"); found.Settings.Params[nodes] != b.plan.Settings.Params[nodes] {
+		size[nodes] = found.Settings.Params[nodes]
+	}
+	return phrase.Flags(size)
 }
 
 // hasGeneralAdvice reports whether a library lock without a fix gets other advice, such as to use another
@@ -86,7 +161,11 @@ func (b adviceBuilder) addFlawWith(ctx context.Context, base *Plan, fix *report.
 	}
 
 	searcher := repaired.searcher(run.Result)
-	other := advice.OtherHarm(r.Violation(), b.violatedOnTheWay(), withoutIntroduced(run.Result, fix, r), violatedInTraceOf(searcher), true)
+	remaining := run.Result
+	if base.clients() <= p.clients() { // what holds without the fix is known only up to that size
+		remaining = withoutIntroduced(run.Result, fix, r)
+	}
+	other := advice.OtherHarm(r.Violation(), b.violatedOnTheWay(), remaining, violatedInTraceOf(searcher), true)
 	if other == nil {
 		return nil
 	}
@@ -98,11 +177,10 @@ func (b adviceBuilder) addFlawWith(ctx context.Context, base *Plan, fix *report.
 	if run.Result.PlainTypes != nil && r.Result.PlainTypes == nil {
 		shown.Notes = []string{plainNote(run.Result)}
 	}
-	r.FurtherFlaws = []report.Flaw{flawOf(shown, fix)}
 	if fix.Fencing { // so that its commands say --fencing, as Verify does
 		shown.Config.Fencing = r.Config.Fencing
 	}
-	return addCause(ctx, searcher.subject(), shown)
+	return b.addFlaw(ctx, searcher, shown, fix)
 }
 
 func flawOf(shown *report.Report, repair *report.Fix) report.Flaw {

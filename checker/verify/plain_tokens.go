@@ -99,7 +99,7 @@ func (t *Target) planWithPlainTokens(req Request, invalid error) (*Plan, error) 
 	}
 	for _, plain := range t.PlainVariants() {
 		plain.tokenError = invalid
-		plain.tokenPlace = placeOf(invalid)
+		plain.tokenFault = tokenFaultOf(invalid)
 		if p, err := plain.Plan(req); !errors.As(err, new(*ModelError)) {
 			return p, err
 		}
@@ -124,7 +124,7 @@ func (p *Plan) plainAfter(failed error) *Plan {
 		return nil
 	}
 	plain.Target.tokenError = cmp.Or(p.Target.tokenError, failed)
-	plain.Target.tokenPlace = placeOf(plain.Target.tokenError)
+	plain.Target.tokenFault = tokenFaultOf(plain.Target.tokenError)
 	return plain
 }
 
@@ -182,7 +182,8 @@ func (s search) runWithPlainTokens(ctx context.Context) (*checker.Result, error)
 		return nil, p.brokenTokens(res.Limit)
 	}
 	res.PlainTypes = p.Target.plainTypes
-	res.PlainCause = p.Target.tokenPlace
+	res.PlainCause = p.Target.tokenFault.place
+	res.PlainCounter = p.Target.tokenFault.counter
 	if report.Reproducible(res) {
 		res.Limit = &checker.Limit{Kind: checker.LimitTokens, Value: strings.Join(res.PlainTypes, ", "), Depth: -1}
 	}
@@ -282,20 +283,31 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 	return adviceBuilder{plain, r, d}.addSecondFlaw(ctx, p, repair.New(p.subject(), r.Violation(), repair.Quick))
 }
 
-// placeOf returns the position of an error in a model, as "lock.murphi:12", or "".
-func placeOf(err error) string {
+// A tokenFault says where a model breaks the rules of an ordinal type.
+type tokenFault struct {
+	place   string // such as "lock.murphi:12", or ""
+	counter string // that this line lowers, or ""
+}
+
+// tokenFaultOf locates an error in a model.
+func tokenFaultOf(err error) (fault tokenFault) {
 	var at syntax.Pos
 	if spec, ok := errors.AsType[*checker.SpecError](err); ok {
-		at = spec.Failure.At.Start
+		at = spec.Place()
+		fault.counter = spec.Failure.Counter
 	} else if invalid, ok := errors.AsType[*ModelError](err); ok {
 		first := slices.IndexFunc(invalid.Diagnostics, func(d syntax.Diagnostic) bool { return d.Severity == syntax.Error })
 		at = invalid.Diagnostics[first].Span.Start
 	}
-	return report.Place{File: at.File, Line: at.Line}.String()
+	fault.place = report.Place{File: at.File, Line: at.Line}.String()
+	return fault
 }
 
 // plainNote says why a result with plain tokens decides so little.
 func plainNote(res *checker.Result) string {
-	return res.PlainCause + " does not use " + phrase.And(res.PlainTypes) + " as a token that always rises. " +
-		"So this check used small numbers, which finds bugs but proves nothing."
+	cause := res.PlainCause + " does not use " + phrase.And(res.PlainTypes) + " as a token that always rises."
+	if res.PlainCounter != "" {
+		cause = res.PlainCause + " lowers " + res.PlainCounter + ", which must always rise."
+	}
+	return cause + " lockcheck can then find a bug, but cannot rule out others."
 }

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -230,7 +231,8 @@ func (p *Plan) selectCover() error {
 }
 
 // sortBySeverity puts the results in the order of p.Properties, followed by the
-// implicit properties. A failing step precedes other violations, which it may cause.
+// implicit properties. A failing step precedes other violations, which it may cause. But the user who
+// names an invariant asks for its run, which a write without the lock cannot be part of.
 func (p *Plan) sortBySeverity(res *checker.Result) {
 	slices.SortStableFunc(res.Properties, func(a, b checker.PropertyResult) int {
 		return position(p.Properties, a.Name) - position(p.Properties, b.Name)
@@ -238,8 +240,17 @@ func (p *Plan) sortBySeverity(res *checker.Result) {
 	violated := func(q checker.PropertyResult) bool { return q.Decision == checker.Violated }
 	if i := slices.IndexFunc(res.Properties, report.FailsStep); i >= 0 {
 		failure, first := res.Properties[i], slices.IndexFunc(res.Properties, violated)
+		if report.WritesWithoutLock(failure) && p.namesInvariant(res.Properties[first]) {
+			return
+		}
 		res.Properties = slices.Insert(slices.Delete(res.Properties, i, i+1), first, failure)
 	}
+}
+
+// namesInvariant reports whether the request selects a property by its name, and that is an invariant.
+func (p *Plan) namesInvariant(q checker.PropertyResult) bool {
+	isNamed := func(typed string) bool { return fold(typed) == fold(q.Name) }
+	return q.Kind == property.Invariant && slices.ContainsFunc(p.Request.Properties, isNamed)
 }
 
 // dropUncalledCovers removes the covers that are about a procedure which the model does not use.

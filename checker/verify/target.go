@@ -40,14 +40,14 @@ type Target struct {
 	released  map[string]bool // see releasedSources
 	partsOf   string          // the release that supplies the library's parts; empty for today's
 	described specs.Entry     // of a user's model; see entry
-	resized   bool            // see resizedTo; no command can name such a model
+	resized   bool            // see sizedFor; no command can name such a model
 	err       error
 	answers   sync.Map // see package probe
 
 	allowsBrokenTokens atomic.Bool
-	plainTypes         []string // the ordinal types that are plain ranges in its plans, sorted
-	tokenError         error    // the reason for those
-	tokenPlace         string   // its file and line
+	plainTypes         []string   // the ordinal types that are plain ranges in its plans, sorted
+	tokenError         error      // the reason for those
+	tokenFault         tokenFault // its place
 }
 
 // Open is the first stage of a check. It returns the library protocol or product of that name, or
@@ -140,7 +140,7 @@ func (t *Target) withModel(m *murphi.Model) *Target {
 	copied := &Target{
 		Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument,
 		warnings: t.warnings, checksum: t.checksum, released: t.released, partsOf: t.partsOf, described: t.described,
-		resized: t.resized, plainTypes: t.plainTypes, tokenError: t.tokenError, tokenPlace: t.tokenPlace,
+		resized: t.resized, plainTypes: t.plainTypes, tokenError: t.tokenError, tokenFault: t.tokenFault,
 	}
 	copied.once.Do(func() { copied.parsed = m })
 	return copied

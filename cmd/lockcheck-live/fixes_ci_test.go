@@ -41,6 +41,7 @@ func catalogueAdvice(t *testing.T) map[string]string {
 		sentences := []string{e.Token, e.Replacement.Title, e.Remark}
 		sentences = slices.AppendSeq(sentences, maps.Values(e.Prevention))
 		sentences = slices.AppendSeq(sentences, maps.Values(e.UndoTitles))
+		sentences = slices.AppendSeq(sentences, maps.Values(e.Remedies))
 		for _, repair := range e.Repairs {
 			sentences = append(sentences, repair.Title)
 		}

@@ -44,7 +44,6 @@ var redisFixes = []fixTrial{
 	}},
 	{"redsync: TryLock", tryRedsync, []string{
 		"call TryLock in your own loop, so that each attempt has a new value",
-		"Lock() reuses its value for retries. TryLock() in your own loop (--value unique) avoids that, but unless storage checks writes, a pause still overwrites data.",
 	}},
 }
 

@@ -82,6 +82,7 @@ cannot-change: [takeover, guard, release, retry]
 verdict: unsafe
 remark: Terraform has no setting for expiry, fencing or a conditional delete.
 replacement: {title: "serialize the runs in your CI system, so that no two overlap"}
+remedies: {recoverable: "Make sure that the run which holds the lock has ended, and then free it with terraform force-unlock."}
 repairs:
   - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "change Terraform itself: expire locks, fence the writes, and mark the object as free with If-Match"}
 caveats:

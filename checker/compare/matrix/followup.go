@@ -46,8 +46,11 @@ func endedEarly(result *report.Compared) bool {
 
 // whyEnded tells the user what stopped a search that ended early.
 func whyEnded(result *report.Compared) string {
+	if result.Report != nil && result.Report.Result.PlainTypes != nil && report.Reproducible(result.Report.Result) {
+		return "tokens can repeat or go back"
+	}
 	if result.Report != nil && result.Report.Result.Limit != nil {
 		return report.LimitText(result.Report.Result.Limit)
 	}
-	return cmp.Or(result.Skipped, "the search ended early")
+	return cmp.Or(result.TokenFault, result.Skipped, "the search ended early")
 }

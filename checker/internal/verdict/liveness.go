@@ -3,6 +3,7 @@ package verdict
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"lockcheck/checker"
@@ -15,8 +16,8 @@ import (
 // No proof covers liveness or a deadlock. This file decides those by exact searches, so that a request
 // for more clients never passes where --clients 3 fails.
 
-// livenessClients is the largest size that must be searched. It has a holder and two waiters.
-const livenessClients = 3
+// LivenessClients is the largest size that must be searched. It has a holder and two waiters.
+const LivenessClients = 3
 
 // isLiveness reports whether a property is about getting stuck.
 func isLiveness(q checker.PropertyResult) bool {
@@ -69,7 +70,7 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 	}
 
 	// An exact check warns of what one more client does. Here that client is part of the request.
-	extra := max(g.check.Clients.Default, livenessClients) + 1
+	extra := max(g.check.Clients.Default, LivenessClients) + 1
 	if isUngatedCell || extra > g.check.Clients.Most || g.known().Result.Verdict != checker.Safe {
 		return nil
 	}
@@ -77,9 +78,9 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 	return g.searchLivenessWith(ctx, extra, s, report.BestEffort)
 }
 
-// searchLiveness searches two and three clients, as far as the model has those sizes.
+// searchLiveness searches two and three clients, as far as the request includes those sizes.
 func (g *generalization) searchLiveness(ctx context.Context, s Settings, need report.Need) error {
-	for n := 2; n <= min(livenessClients, g.check.Clients.Most); n++ {
+	for n := 2; n <= min(LivenessClients, g.check.Clients.Most); n++ {
 		if n == g.check.Clients.Default || g.livenessGoals() == nil {
 			continue
 		}
@@ -101,7 +102,11 @@ func (g *generalization) searchLivenessWith(ctx context.Context, n int, s Settin
 
 	res := g.exact[n]
 	if !decides(res) {
-		if res, err = g.search(ctx, n, s); res == nil {
+		res, err = g.search(ctx, n, s)
+		if res == nil && need == report.Required {
+			g.doubtLiveness(report.Undecided(fmt.Sprintf("the model does not work with %d clients", n)))
+		}
+		if res == nil {
 			return err
 		}
 		g.addSearch(res, n)

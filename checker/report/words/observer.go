@@ -1,5 +1,7 @@
 package words
 
+import "strings"
+
 // Names in the observer of the short models, which are the same in Murphi and in Go.
 const (
 	// WriteWithoutLock is the assertion that each accepted write comes from a job.
@@ -7,6 +9,12 @@ const (
 	// CrossResource is the invariant that orders the writes to different resources.
 	CrossResource = "no-cross-resource-stale-write"
 )
+
+// IsWriteWithoutLock reports whether an assertion is [WriteWithoutLock], which gets a suffix if the
+// model has a property of its own by that name.
+func IsWriteWithoutLock(assertion string) bool {
+	return strings.TrimSuffix(assertion, "-library") == WriteWithoutLock
+}
 
 // UnlockedWrite describes [WriteWithoutLock]. [PropertyOf] does not know it, because it is no lesser harm.
 func UnlockedWrite() Property {

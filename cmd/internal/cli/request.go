@@ -159,11 +159,12 @@ func (a *app) specError(p *verify.Plan, err error) error {
 		}
 	}
 	what := p.Target.Name + ": " + strings.TrimSpace(spec.Error())
-	at := spec.Failure.At.Start
+	at := spec.Place()
 	inUsersFile := p.Target.Entry == nil && at.Line > 0 && at.File == p.Target.File
 	if inUsersFile {
 		renamed := *spec
 		renamed.Failure.At.Start.File = p.Target.Name // the file as the user wrote it
+		renamed.Failure.Lowered.Start.File = p.Target.Name
 		what = strings.TrimSpace(renamed.Error())
 	}
 	if remedy := report.ModelRemedy(spec); remedy != "" {

@@ -149,7 +149,7 @@ func TestUpgradeNotesLetTheClientsOfAnOldCopyLeave(t *testing.T) {
 		t.Fatal(err)
 	}
 	rule := regexp.MustCompile(`(?s)ruleset c: client do\n  rule "Leave".*?\nend;\n`).Find(notes)
-	const clause = "!has_left(c) &"
+	const clause = "!(at = idle & has_left(c)) &"
 	if rule == nil || !strings.Contains(string(notes), clause) {
 		t.Fatal("the notes lack the rule or the clause")
 	}

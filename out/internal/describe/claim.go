@@ -171,6 +171,8 @@ func notDecided(r *report.Report, properties []string) string {
 	switch limit := r.Result.Limit; {
 	case limit == nil:
 		return text + "."
+	case hasBrokenTokens(r.Result):
+		return text + ", because tokens can repeat or go back."
 	case limit.Kind != checker.LimitBudget: // no property lifts it
 		return text + ": " + report.LimitText(limit) + "."
 	}
@@ -185,6 +187,11 @@ func Scope(r *report.Report) string {
 		return "every reachable state and fair run"
 	}
 	return "every reachable state"
+}
+
+// hasBrokenTokens reports whether a search has left its properties undecided only because the model's tokens do not always rise.
+func hasBrokenTokens(res *checker.Result) bool {
+	return res.PlainTypes != nil && res.Limit != nil && res.Limit.Kind == checker.LimitTokens
 }
 
 func nonEmpty(texts ...string) []string {
@@ -263,7 +270,7 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 	case "deadlock":
 		return "no run ends in a deadlock"
 	}
-	if q.Kind == "assert" && q.Name == words.WriteWithoutLock {
+	if q.Kind == "assert" && words.IsWriteWithoutLock(q.Name) {
 		return words.UnlockedWrite().Holds
 	}
 	return r.Meanings[q.Name].Says

@@ -288,6 +288,8 @@ func Method(r *report.Report) Facts {
 		return Facts{}.With("Comes from", origins[r.Origin]+"; nothing is said about other runs")
 	case res.AwaitsProof() && res.Limit.Kind != checker.LimitBudget: // the limit is that of the proof
 		return Facts{}.With("Search", Counts(res)).With("No proof", report.LimitText(res.Limit))
+	case hasBrokenTokens(res):
+		return Facts{}.With("Search", "only small tokens were tried: "+Counts(res))
 	case res.Limit != nil:
 		return Facts{}.With("Search", report.LimitText(res.Limit)+" after "+Counts(res))
 	case res.Verdict == checker.Unsafe && Undecided(r) != "":
@@ -332,4 +334,15 @@ func percent(n, of int) string {
 		return "less than 0.1 %"
 	}
 	return fmt.Sprintf("%d.%d %%", tenths/10, tenths%10)
+}
+
+// Text returns the texts under a label as one, or "".
+func (f Facts) Text(label string) string {
+	var texts []string
+	for _, fact := range f {
+		if fact.Label == label {
+			texts = append(texts, fact.Texts...)
+		}
+	}
+	return strings.Join(texts, " ")
 }

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -62,10 +63,34 @@ func FlawHarm(flaw report.Flaw) string {
 }
 
 // FlawSentences returns what is said between the heading of a further finding and its steps.
-func FlawSentences(r *report.Report) []string {
+func FlawSentences(flaw report.Flaw) []string {
+	r := WithFaultlessRun(flaw.Report)
+	size := ""
+	if flaw.Size != "" {
+		size = "It was searched only with " + flaw.Size + "."
+	}
 	aboutOthers := mostSevere(r, r.Violation())
 	circumstances := filter(Circumstances(r), func(text string) bool { return text != aboutOthers })
-	return nonEmpty(append(append([]string{LeadCause(r)}, circumstances...), Notes(r)...)...)
+	return nonEmpty(slices.Concat([]string{joined(LeadCause(r), size)}, circumstances, Notes(r))...)
+}
+
+// FlawFacts returns what follows the steps of a further finding: its fix, and the command that draws it.
+func FlawFacts(flaw report.Flaw) Facts {
+	r := WithFaultlessRun(flaw.Report)
+	var facts Facts
+	switch e := r.Exposure; {
+	case e == nil:
+	case e.Fix == nil:
+		facts = facts.With("Fix", noFix(r, r.Violation().Name, askedFaults(r)))
+	case !e.Fix.Unverified:
+		text := joined(fixText(e.Fix, false, false), fixSize(e))
+		if e.Fix.FailsAssertion {
+			text += " Verify fails until you have repaired finding 1 too."
+		}
+		facts = facts.With("Fix", text)
+		facts = facts.With(VerifyLabel, CheckCommand(r, cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command)))
+	}
+	return facts.With(DrawLabel, DrawCommand(r))
 }
 
 // DrawCommand returns the command that draws the counterexample of a report, or "" if it has no command line.

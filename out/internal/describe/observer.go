@@ -22,10 +22,11 @@ func crossResourceRisk(e *report.Exposure) Risk {
 // isObserversAssertion reports whether a name stands for no-write-without-lock of the observer. A
 // model may have a property of its own by that name.
 func isObserversAssertion(r *report.Report, property string) bool {
-	if property != words.WriteWithoutLock {
+	if !words.IsWriteWithoutLock(property) {
 		return false
 	}
-	if r.Result == nil || slices.ContainsFunc(r.Result.Properties, report.WritesWithoutLock) {
+	isViolatedAssertion := func(q checker.PropertyResult) bool { return q.Name == property && report.WritesWithoutLock(q) }
+	if r.Result == nil || slices.ContainsFunc(r.Result.Properties, isViolatedAssertion) {
 		return true
 	}
 	isOwn := func(q checker.PropertyResult) bool { return q.Name == property && q.Kind != "assert" }

@@ -15,7 +15,9 @@ type Flaw struct {
 	Heading   string     `json:"heading"`
 	Sentences []string   `json:"sentences"`
 	Steps     []FlawStep `json:"steps"`
-	Draw      string     `json:"draw"` // a command, or empty
+	Draw      string     `json:"draw"`   // a command, or empty
+	Fix       string     `json:"fix"`    // sentences, or empty
+	Verify    string     `json:"verify"` // a command, or empty
 }
 
 // A FlawStep is a step of its run.
@@ -32,12 +34,15 @@ func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
 	all := []Flaw{}
 	for i, found := range r.FurtherFlaws {
 		shown := describe.WithFaultlessRun(found.Report)
+		facts := describe.FlawFacts(found)
 		flaw := Flaw{
 			Name:      strings.ToLower(describe.FlawName(i + 1)),
 			Heading:   describe.FlawName(i+1) + ": " + describe.FlawHarm(found),
-			Sentences: append([]string{}, describe.FlawSentences(shown)...),
+			Sentences: append([]string{}, describe.FlawSentences(found)...),
 			Steps:     []FlawStep{},
-			Draw:      describe.DrawCommand(shown),
+			Draw:      facts.Text(describe.DrawLabel),
+			Fix:       facts.Text("Fix"),
+			Verify:    facts.Text(describe.VerifyLabel),
 		}
 		s := scene.Continued(shown, scene.Shown(shown))
 		for _, step := range s.Outline(maxSteps) {

@@ -76,6 +76,9 @@ type (
 		Repair   *string    `json:"repair"`
 		Needs    []string   `json:"needed_faults,omitempty"`
 		Trace    *jsonTrace `json:"trace,omitempty"`
+		Size     string     `json:"size,omitempty"`
+		Fix      string     `json:"fix,omitempty"`
+		Verify   string     `json:"verify,omitempty"`
 	}
 	jsonRequirement struct {
 		Flag     string `json:"flag"`
@@ -138,6 +141,10 @@ func jsonFlawOf(flaw report.Flaw, withTrace bool) jsonFlaw {
 		j.Repair = &flaw.Repair.Flags
 	}
 	if withTrace {
+		facts := describe.FlawFacts(flaw)
+		j.Size = flaw.Size
+		j.Fix = facts.Text("Fix")
+		j.Verify = facts.Text(describe.VerifyLabel)
 		j.Trace = jsonTraceOf(flaw.Report.Violation().Trace)
 	}
 	return j

@@ -22,7 +22,7 @@ const ExtraClientStates = 25_000
 func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEffect, error) {
 	flag := check.FlagOf("clients")
 	clients, err := strconv.Atoi(check.Settings.Params[flag])
-	if err != nil || !mayNeedExtraClient(check) || probe.Spent(ctx) {
+	if err != nil || !MayNeedExtraClient(check) || probe.Spent(ctx) {
 		return nil, nil
 	}
 
@@ -55,10 +55,10 @@ func extraClientLimit(check subject.Check) int64 {
 	return ExtraClientStates
 }
 
-// mayNeedExtraClient reports whether a harm may need more clients than the check has. In a queue, a
+// MayNeedExtraClient reports whether a harm may need more clients than the check has. In a queue, a
 // waiter can mistake the exit of the waiter before it for its turn, which takes three. A user's
 // model may have such a race too. A proof covers any number.
-func mayNeedExtraClient(check subject.Check) bool {
+func MayNeedExtraClient(check subject.Check) bool {
 	hasQueue := slices.ContainsFunc(check.Model.Vars, func(v *syntax.VarDecl) bool { return v.Role == "queue" })
 	return (hasQueue || !check.Library) && !check.Asked.Prove
 }

@@ -96,3 +96,24 @@ func (t *table) keepsSevereProperties(ctx context.Context, kind string) bool {
 	t.recordBug(err)
 	return answer.Verdict == checker.Safe
 }
+
+// clearHarmsOfOwnFaults acquits each fault of a harm that the check's own faults do without it. A proof does
+// not look for a stuck lock, but the searches of the other faults do.
+func (t *table) clearHarmsOfOwnFaults(ctx context.Context, effects []report.FaultEffect) {
+	isUnproved := func(effect report.FaultEffect) bool {
+		return effect.Property != "" && !slices.Contains(t.check.Properties, effect.Property)
+	}
+	if !slices.ContainsFunc(effects, isUnproved) {
+		return
+	}
+
+	answer := probe.Undecided()
+	if own, ok := t.derive(ctx, scenario{}, subject.WithFaults(t.check.Config, listed(t.check.Settings.Faults))); ok {
+		answer = t.classify(ctx, own, t.budget.alone).answer
+	}
+	for i, effect := range effects {
+		if isUnproved(effect) && answer.Violates(effect.Property) {
+			effects[i] = report.FaultEffect{Kind: effect.Kind, Outcome: report.Harmless, Trial: &report.Trial{}}
+		}
+	}
+}

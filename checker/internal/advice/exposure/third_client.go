@@ -20,7 +20,7 @@ func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Repo
 	flag := check.FlagOf("clients")
 	twoByDefault := check.Settings.Params[flag] == "2" && !check.Given(flag) && check.Variant[flag] == ""
 	aboutData := slices.DeleteFunc(slices.Clone(check.Properties), func(name string) bool { return !words.LosesData(name) })
-	if !twoByDefault || len(aboutData) == 0 || !mayNeedExtraClient(check) {
+	if !twoByDefault || len(aboutData) == 0 || !MayNeedExtraClient(check) {
 		return nil, nil
 	}
 

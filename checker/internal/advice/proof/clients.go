@@ -110,13 +110,37 @@ func Range(m *syntax.Model, flag string) (least, most int) {
 	return own, own
 }
 
-// Resize gives an unchecked model n clients.
+// Resize gives an unchecked model n clients. If a parameter sets their number, it then allows n.
 func Resize(m *syntax.Model, n int) error {
 	c, err := findClients(m)
 	if err == nil {
 		c.resize(n)
+		c.allow(n)
 	}
 	return err
+}
+
+// LacksNames reports whether a model names its clients, but fewer than n.
+func LacksNames(m *syntax.Model, n int) bool {
+	c, err := findClients(m)
+	return err == nil && c.decl.Names != nil && len(c.decl.Names) < n
+}
+
+// DropNames leaves the clients of an unchecked model with their default names.
+func DropNames(m *syntax.Model) {
+	if c, err := findClients(m); err == nil {
+		c.decl.Names = nil
+	}
+}
+
+// allow extends the range of the parameter for the number of clients, if there is one, to n.
+func (c clientType) allow(n int) {
+	if c.flag() == "" {
+		return
+	}
+	c.size.Param = new(*c.size.Param)
+	c.size.Param.Lo = min(c.size.Param.Lo, int64(n))
+	c.size.Param.Hi = max(c.size.Param.Hi, int64(n))
 }
 
 func (c clientType) resize(n int) {
@@ -142,9 +166,8 @@ func WithClients(p subject.Check, n int, isolate bool) (subject.Check, error) {
 		if isolate && c.size != nil {
 			c.set.Size, c.size.Name = &syntax.Int{Span: c.set.Span, Value: int64(n)}, "number of clients"
 		}
-		if isolate && c.flag() != "" {
-			c.size.Param = new(*c.size.Param)
-			c.size.Param.Lo, c.size.Param.Hi = min(c.size.Param.Lo, int64(n)), max(c.size.Param.Hi, int64(n))
+		if isolate {
+			c.allow(n)
 		}
 		// A liveness property in a ruleset would turn off symmetry. As an invariant it
 		// does not, and is selected as in an ordinary check.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -140,6 +141,24 @@ func (s *Search) partial(ctx context.Context, whole *trial) (fix *report.Fix, de
 	}
 	fix.RestUndecided = whole.undecided()
 	return fix, true
+}
+
+// FixBeside returns the first declared repair with which the property holds, in a check that still fails
+// an assertion. It returns nil if there is none.
+func (s *Search) FixBeside(ctx context.Context, assertion string) *report.Fix {
+	for i, c := range s.candidates {
+		t := &trial{set: []int{i}, params: c.Params, properties: s.required()}
+		if !c.declared || !practical(s.check, c.Params) || s.plan(t) != nil {
+			continue
+		}
+		answer, _ := probe.Decide(ctx, t.check, subject.Effort{States: s.reach.States})
+		if answer.Holds(s.property) && answer.Violates(assertion) {
+			fix := s.describe(t)
+			fix.FailsAssertion = true
+			return fix
+		}
+	}
+	return nil
 }
 
 // Declared returns the repairs that the model or the catalogue names and that users can make, without trying them.

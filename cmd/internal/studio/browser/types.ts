@@ -48,7 +48,7 @@ interface Run { intro: string; view: View; moments: Moment[]; writes: Write[]; v
 
 interface Remedy { flags: string; params: Params; faults?: string; title: string; helps: boolean; says: string }
 interface Answer { clause: string; except: string; sentences: string[]; exposed: string; risks: string[]; facts: { label: string; texts: string[] }[]; findings: FurtherFinding[] }
-interface FurtherFinding { heading: string; sentences: string[]; draw: string; steps: { number: number; time: string; text: string; fault: string; outcome: string }[] }
+interface FurtherFinding { heading: string; sentences: string[]; draw: string; fix: string; verify: string; steps: { number: number; time: string; text: string; fault: string; outcome: string }[] }
 interface Check {
   foundWith?: string;
   verdict: string; answer: Answer; command: string; remedies: Remedy[]; run?: Run;

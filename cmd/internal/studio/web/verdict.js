@@ -97,7 +97,9 @@ function Finding({ finding }) {
     <p>${withCode(finding.sentences.join(' '))}</p>
     <ol>${finding.steps.map(({ number, time, text, fault, outcome }) => html`<li value=${number}>
       ${time && `${time} `}${text}${fault && html` <strong>[fault: ${fault}]</strong>`}${outcome && html` <strong>[${outcome}]</strong>`}</li>`)}</ol>
-    ${finding.draw && html`<dl class="figures"><dt>Draw</dt><dd><code>${finding.draw}</code></dd></dl>`}
+    <dl class="figures">${finding.fix && html`<dt>Fix</dt><dd>${withCode(finding.fix)}</dd>`}
+      ${finding.verify && html`<dt>Verify</dt><dd><code>${finding.verify}</code></dd>`}
+      ${finding.draw && html`<dt>Draw</dt><dd><code>${finding.draw}</code></dd>`}</dl>
   </section>`;
 }
 

@@ -1,0 +1,184 @@
+package cli_test
+
+import (
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+)
+
+// sleeper gives the starter a waiter that sleeps until wake() is called. It has no missed wake-up,
+// because it goes to sleep in the step that finds the row taken.
+var sleeper = [][2]string{
+	{"idle, working", "idle, asleep, owing, resting, working"},
+	{"procedure reset(", "procedure wake(); begin for d: client do if phase[d] = asleep then phase[d] := idle; end; end; end; procedure reset("},
+	{"note_expiry(c);", "note_expiry(c); wake();"},
+	{`  rule "Work"`, `rule "Sleep" runs(c, idle) & !isundefined(holder) ==> begin phase[c] := asleep; note_request(c); end;
+		rule "Work"`},
+}
+
+// withRules returns the edit that adds rules for each client to a short model.
+func withRules(rules string) [2]string {
+	return [2]string{`  rule "Release"`, rules + "\n" + `  rule "Release"`}
+}
+
+func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
+	owesAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := owing;"}
+	restsAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := resting;"}
+	wakesOnRelease := [2]string{"then undefine holder; end;", "then undefine holder; wake(); end;"}
+	acquiresFromRest := [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"}
+
+	for _, c := range []struct {
+		name  string
+		edits [][2]string
+		want  string
+	}{
+		{"a release in two requests", [][2]string{
+			owesAfterRelease, withRules(`rule "Publish" runs(c, owing) ==> begin wake(); phase[c] := idle; end;`),
+		}, ""},
+		{"one that never publishes", [][2]string{
+			owesAfterRelease, withRules(`rule "Publish" runs(c, owing) ==> begin phase[c] := idle; end;`),
+		}, "recoverable"},
+		{"a waiter that times out and then deletes its ticket", [][2]string{
+			wakesOnRelease,
+			{"runs(c, idle) & isundefined(holder)", "runs(c, idle) & forall d: client do phase[d] != owing end & isundefined(holder)"},
+			withRules(`rule "Timeout" --! optional
+				runs(c, asleep) ==> begin reset(c); phase[c] := owing; end;
+				rule "DeleteTicket" runs(c, owing) ==> begin phase[c] := idle; end;`),
+		}, ""},
+		{"a client that would wake others by locking again from another phase", [][2]string{
+			restsAfterRelease, acquiresFromRest, {"    holder := c;", "holder := c; wake();"},
+		}, "recoverable"},
+		{"a sweep while it is idle", [][2]string{withRules(`rule "Sweep" runs(c, idle) ==> begin wake(); end;`)}, "recoverable"},
+		{"a sweep in another phase, as the guide writes it", [][2]string{
+			restsAfterRelease, acquiresFromRest, withRules(`rule "Sweep" runs(c, resting) & !has_left(c) ==> begin wake(); end;`),
+		}, "recoverable"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			edited := editedFile(t, clitest.StarterFiles[0], slices.Concat(sleeper, c.edits)...)
+			clitest.ExpectViolation(t, []string{edited, "--fencing", "--faults", "none"}, c.want)
+		})
+	}
+}
+
+func TestEveryShortModelLetsADepartedClientFinish(t *testing.T) {
+	for _, file := range clitest.StarterFiles {
+		owes := editedFile(t, file,
+			[2]string{"enum { idle, ", "enum { idle, owing, "},
+			withRules(`rule "Owe" runs(c, idle) & !waits_or_works(c) ==> begin phase[c] := owing; end;
+				rule "Pay" runs(c, owing) ==> begin phase[c] := idle; end;`),
+			[2]string{"-- Hazards.", `liveness "pays" forall c: client do phase[c] != owing end;` + "\n-- Hazards."})
+		clitest.ExpectViolation(t, []string{owes, "--faults", "none", "--property", "pays"}, "")
+	}
+}
+
+func TestModelThatCannotFindAMissedWakeUpSaysSo(t *testing.T) {
+	const (
+		neverLeaves = "No client ever leaves"
+		role        = "`role optional` changes no verdict"
+		released    = "../../lockcheck/testdata/compat/0.12.0/my-heartbeat.murphi"
+	)
+	timeout := func(annotation string) [][2]string {
+		rule := withRules(`rule "Timeout" --! ` + annotation + "\nruns(c, watching) ==> begin reset(c); end;")
+		return append(slices.Clone(missedWakeUp), rule)
+	}
+	for _, c := range []struct {
+		name, file string
+		edits      [][2]string
+		want       string
+	}{
+		{"an old copy with a waiter", released, missedWakeUp, neverLeaves},
+		{"an old copy without one", released, nil, ""},
+		{"the role", clitest.StarterFiles[0], timeout("role optional"), role},
+		{"its new name", clitest.StarterFiles[0], timeout("role deferred"), ""},
+	} {
+		model := editedFile(t, c.file, c.edits...)
+		for _, command := range []string{"check --brief", "check --format md", "compare --no-cache --expect safe"} {
+			flags := " --fencing --faults none --fail-on untested,assumed,ignored"
+			got := clitest.Run(t, append(strings.Fields(command+flags), model)...)
+			text := strings.Join(strings.Fields(strings.ReplaceAll(got.Out, `\`, "")), " ")
+			if got.Exit != cli.ExitOK {
+				t.Errorf("%s: %s: %+v", c.name, command, got)
+			}
+			for _, warning := range []string{neverLeaves, role} {
+				if strings.Contains(text, warning) != (warning == c.want) {
+					t.Errorf("%s: %s: want only the warning %q in: %s", c.name, command, c.want, text)
+				}
+			}
+		}
+	}
+
+	for _, file := range clitest.StarterFiles {
+		if text := briefText(t, "check", file, "--faults", "none"); strings.Contains(text, neverLeaves) || strings.Contains(text, role) {
+			t.Errorf("%s: %s", file, text)
+		}
+	}
+}
+
+func TestObserversAssertionMakesRoomForAUsersProperty(t *testing.T) {
+	own := editedFile(t, clitest.StarterFiles[0], [2]string{"-- Hazards.", `invariant "no-write-without-lock" version = 0;` + "\n-- Hazards."})
+	got := clitest.Run(t, "check", own, "--faults", "none", "--format", "json")
+	listed := strings.Count(got.Out, `"name": "no-write-without-lock"`)
+	if listed != 1 || !strings.Contains(got.Err, "also declares the property no-write-without-lock") {
+		t.Errorf("it is listed %d times, with the warning %q", listed, got.Err)
+	}
+
+	// The observer's own keeps its meaning.
+	both := editedFile(t, own, withRules(`rule "Intrude" runs(c, idle) ==> begin phase[c] := working; end;`))
+	if text := briefText(t, "check", both, "--faults", "none"); !strings.HasPrefix(text, "UNSAFE a client can write without the lock") {
+		t.Error(text)
+	}
+}
+
+func TestSayTakesWordsOfAnyScript(t *testing.T) {
+	for _, words := range []string{"doesn’t reject", "स्वीकार करता है", "acce\u0301pte", "می\u200cپذیرد"} {
+		edited := editedFile(t, clitest.StarterFiles[0], [2]string{"? accepts :", "? " + words + " :"})
+		if got := clitest.Run(t, "check", edited, "--faults", "pause", "--quiet"); got.Exit != cli.ExitUnsafe {
+			t.Errorf("%s: %+v", words, got)
+		}
+	}
+}
+
+func TestProofBlamesNoFaultForAHangThatNeedsNone(t *testing.T) {
+	hangs := editedFile(t, clitest.StarterFiles[0], missedWakeUp...)
+	if text := briefText(t, "prove", hangs, "--fencing", "--faults", "none"); !strings.HasPrefix(text, "SAFE") || strings.Contains(text, "can violate recoverable") {
+		t.Error(text)
+	}
+	neverExpires := editedFile(t, clitest.StarterFiles[0], [2]string{" | !believes(c) & !in_flight(c)) ==>", ") ==>"})
+	if text := briefText(t, "prove", neverExpires, "--fencing", "--faults", "none"); !strings.Contains(text, "a client crash can violate recoverable") {
+		t.Error(text)
+	}
+}
+
+func TestResetCounterGetsAPlainDiagnosis(t *testing.T) {
+	const reset = "    version := 0;\n    reset(c);"
+	model := editedFile(t, clitest.StarterFiles[0], [2]string{"end;\n    reset(c);", "end;\n" + reset})
+	before, _, _ := strings.Cut(fileText(t, model), reset)
+	place := "mine.murphi:" + strconv.Itoa(strings.Count(before, "\n")+1)
+
+	for command, want := range map[string]cli.Exit{
+		"check --faults none --brief=false":                            cli.ExitUnsafe,
+		"check --faults none --property no-stale-write":                cli.ExitUsage,
+		"compare --no-cache --faults none,pause --expect no-data-loss": cli.ExitUnsafe,
+	} {
+		got := clitest.Run(t, append(strings.Fields(command), model, "--fencing")...)
+		text := strings.Join(strings.Fields(got.Out+got.Err), " ")
+		isPlain := !strings.Contains(text, "ranks") && !strings.Contains(text, "live value")
+		if got.Exit != want || !isPlain || !strings.Contains(text, place) || strings.Count(text, "go back") != 1 {
+			t.Errorf("%s: want %s in: %+v", command, place, got)
+		}
+	}
+}
+
+func fileText(t *testing.T, file string) string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
