@@ -59,7 +59,7 @@ invariant "never twice" isundefined(seen) | forall c: client do held[c] != seen 
 	if got := told(t, m, o.Spec, true); got != "Grant(c1) Remember Failover Grant(c1)" {
 		t.Errorf("got the trace %s", got)
 	}
-	if o.Spec.Failure.Kind != murphi.MintBelowLive || o.Spec.Failure.Detail != "last is lowered here, so tokens can go back" {
+	if o.Spec.Failure.Kind != murphi.MintBelowLive || o.Spec.Failure.Detail != "last + 1 counts on from 0 although the token 1 exists, so tokens can go back" {
 		t.Errorf("got %+v", o.Spec.Failure)
 	}
 }

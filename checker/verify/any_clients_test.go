@@ -35,7 +35,7 @@ func TestAnyClientsSaysWhatIsKnown(t *testing.T) {
 		{"more clients", counting + "invariant n < 5;", "any", "unsafe 5"},
 		{"as many as asked", counting + "invariant n < 5;", "5", "unsafe 5"},
 		{"more than asked", counting + "invariant n < 5;", "4", "incomplete 4"},
-		{"more than the range", withClientsParam(counting) + "invariant n < 5;", "20", "incomplete 2"},
+		{"more than the range", withClientsParam(counting) + "invariant n < 5;", "20", "incomplete 3"},
 		{"fewer than the default", withClientsParam(counting) + "invariant n < 1;", "20", "unsafe 1"},
 		{"worse with more", counting + `invariant "no-stale-write" n < 4; invariant "grant-exclusion" n < 2;`, "any", "unsafe 4"},
 		{"worse again", counting + `invariant "no-stale-write" n < 5; invariant "grant-exclusion" n < 3;`, "any", "unsafe 5"},

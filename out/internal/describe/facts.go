@@ -286,10 +286,10 @@ func Method(r *report.Report) Facts {
 		return walks(r)
 	case r.Origin != "":
 		return Facts{}.With("Comes from", origins[r.Origin]+"; nothing is said about other runs")
-	case res.AwaitsProof() && res.Limit.Kind != checker.LimitBudget: // the limit is that of the proof
-		return Facts{}.With("Search", Counts(res)).With("No proof", report.LimitText(res.Limit))
 	case hasBrokenTokens(res):
 		return Facts{}.With("Search", "only small tokens were tried: "+Counts(res))
+	case res.AwaitsProof() && res.Limit.Kind != checker.LimitBudget: // the limit is that of the proof
+		return Facts{}.With("Search", Counts(res)).With("No proof", report.LimitText(res.Limit))
 	case res.Limit != nil:
 		return Facts{}.With("Search", report.LimitText(res.Limit)+" after "+Counts(res))
 	case res.Verdict == checker.Unsafe && Undecided(r) != "":
