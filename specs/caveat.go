@@ -44,9 +44,17 @@ func (c *Caveat) completeText() {
 // CaveatsFor returns the entry's caveats that apply to a check. params must hold the
 // value of every parameter that the entry does not set, the spec's defaults included.
 func (e Entry) CaveatsFor(params map[string]string, faults, properties []string, timed bool) []Caveat {
-	params = overlay(e.Params, params)
+	return applyingTo(e.Caveats, overlay(e.Params, params), faults, properties, timed)
+}
+
+// ConditionsFor is [Entry.CaveatsFor] for the entry's Conditions.
+func (e Entry) ConditionsFor(params map[string]string, faults, properties []string, timed bool) []Caveat {
+	return applyingTo(e.Conditions, overlay(e.Params, params), faults, properties, timed)
+}
+
+func applyingTo(all []Caveat, params map[string]string, faults, properties []string, timed bool) []Caveat {
 	var applying []Caveat
-	for _, c := range e.Caveats {
+	for _, c := range all {
 		fitsCheck := (timed || !c.Timed) && emptyOrShares(c.Faults, faults) && emptyOrShares(c.Properties, properties)
 		isExempt := len(c.Unless) > 0 && hasAll(params, c.Unless)
 		if c.Below == nil && fitsCheck && hasAll(params, c.When) && !isExempt {

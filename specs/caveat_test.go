@@ -60,6 +60,13 @@ func TestCaveatsAndLimitsMatchTheSpec(t *testing.T) {
 			if !slices.Contains([]string{"assumed", "precondition", "restricted", "untested", "ignored"}, c.Kind) || !strings.HasSuffix(c.Text, ".") {
 				t.Errorf("%s: invalid caveat %v", e.Name, c)
 			}
+		}
+		for _, c := range e.Conditions {
+			if c.Kind != "" || c.Assumes == "" {
+				t.Errorf("%s: invalid condition %v", e.Name, c)
+			}
+		}
+		for _, c := range slices.Concat(e.Caveats, e.Conditions) {
 			for flag, values := range overlay(c.When, c.Unless) {
 				check(flag, values)
 				covered[flag] = true

@@ -82,6 +82,11 @@ type Entry struct {
 	// SharedCaveats are added to the Caveats of every entry in a file. Its first entry states them.
 	SharedCaveats []Caveat `yaml:"shared-caveats"`
 
+	// Conditions are assumptions of the spec that an operator or the application can make false. Results
+	// list them beside the Caveats, but no gate rejects them, so they have no Kind. The first entry of a
+	// file states them for all.
+	Conditions []Caveat `yaml:"conditions"`
+
 	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
 	Assumes Assumption `yaml:"assumes"`
 	Remark  string     `yaml:"remark"` // shown as a note with every verdict
@@ -136,6 +141,10 @@ type Replacement struct {
 type Exemption struct {
 	Reason string `yaml:"reason"` // a clause: "etcd's leases use a monotonic clock"
 	Source string `yaml:"source"` // as in [Entry.Sources], or a document
+	// Assumes is the part of Reason that is a condition, such as a server's version, as a clause. More
+	// has the rest, as sentences.
+	Assumes string `yaml:"assumes"`
+	More    string `yaml:"more"`
 	// ActsAs names a kind of fault that this one can still cause: an election loses no
 	// write, but it can cut off the holder like a partition.
 	ActsAs string `yaml:"acts-as"`
@@ -309,6 +318,7 @@ func (e *Entry) shareWithFamily(from Entry) {
 	e.NotApplicable = overlay(from.NotApplicable, e.NotApplicable)
 	e.RestrictedBy, e.DefaultsWith, e.NoToken = from.RestrictedBy, from.DefaultsWith, from.NoToken
 	e.UndoTitles = from.UndoTitles
+	e.Conditions = slices.Concat(from.Conditions, e.Conditions)
 	e.Prevention = overlay(from.Prevention, e.Prevention)
 	e.Takeover.inherit(from.Takeover)
 	e.Recipe = cmp.Or(e.Recipe, from.Recipe)

@@ -14,7 +14,7 @@ type Highlight struct {
 	// the lock from another client, or lets a client act without it.
 	IfHarmful bool `yaml:"if-harmful"`
 	// Remark says what the variant does differently, unless the step's sentence does. It must be true
-	// in every run.
+	// in every run. {flag} stands for the value of a duration.
 	Remark string `yaml:"remark"`
 }
 

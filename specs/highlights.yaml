@@ -18,7 +18,11 @@ redlock.murphi:
   - {when: {straggler: late}, rules: [GiveLate]}
   - {when: {release: blind}, rules: [DropBlindly], if-harmful: true, remark: a release does not check the owner}
   - {when: {extend: reacquire}, rules: [Prolong], remark: an extension sets expired keys again}
+etcd.murphi:
+  - {when: {token: mixed}, rules: [SeeRevision], remark: that revision is its token}
+  - {when: {token: mixed}, rules: [SeeOwn], remark: its token is the revision of its own key}
 zkqueue.murphi:
+  - {rules: [TimeOutRead], remark: "once it runs again, that takes up to {reconnect}"}
   - {when: {recheck: "no"}, rules: [Trust], remark: it confirms neither its place nor its session}
   - {when: {repair: "no"}, rules: [Lose], remark: a client never looks for a znode whose response it missed}
   - {when: {resend: "no"}, rules: [Lose], remark: a lost delete is not retried}

@@ -10,6 +10,8 @@ import (
 type Option struct {
 	Name string   `yaml:"name"`
 	Also []string `yaml:"also"` // other names for it
+	// Argument is the product's own name for it, if Name differs so that it can be a flag.
+	Argument string `yaml:"argument"`
 
 	Flag string            `yaml:"flag"` // the duration that it sets, if any
 	Unit string            `yaml:"unit"` // of a bare number; empty if the product has none

@@ -296,8 +296,11 @@ func (a *Availability) FailoverText() string {
 	if a.OutvotesStepBack && !a.WorstWait().Never {
 		return a.waitText() + ", which assumes that every node is up, so that a majority is left if a clock steps back"
 	}
-	return a.waitText() + a.WorstWait().SetbackText()
+	return a.TakeoverText()
 }
+
+// TakeoverText is [Availability.FailoverText] for a result that lists its conditions.
+func (a *Availability) TakeoverText() string { return a.waitText() + a.WorstWait().SetbackText() }
 
 func (a *Availability) waitText() string {
 	if a.Shortest != "" {

@@ -71,6 +71,8 @@ type Report struct {
 	// CaveatList holds all that qualifies the verdict. Vacuous, Caveats and Qualifier
 	// are derived from it, for text.
 	CaveatList CaveatList
+	// OtherConditions are those of [Report.Conditions] that are no caveats.
+	OtherConditions []Condition
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two
 	// clients ever compete for the lock". It is empty for a meaningful verdict.
 	Vacuous string

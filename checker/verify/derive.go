@@ -27,7 +27,9 @@ var loopTargets sync.Map // file name to *Target, so that each is parsed once
 
 // loopTarget returns the model of a client's renewal or retry loop in a file of [specs.Loops].
 func loopTarget(file string) *Target {
-	t, _ := loopTargets.LoadOrStore(file, FromFS(specs.Loops(), file))
+	loop := FromFS(specs.Loops(), file)
+	loop.isLoop = true
+	t, _ := loopTargets.LoadOrStore(file, loop)
 	return t.(*Target)
 }
 

@@ -41,6 +41,7 @@ type Target struct {
 	partsOf   string          // the release that supplies the library's parts; empty for today's
 	described specs.Entry     // of a user's model; see entry
 	resized   bool            // see sizedFor; no command can name such a model
+	isLoop    bool            // it is one of the library's models of a client's loop, which have no entry
 	err       error
 	answers   sync.Map // see package probe
 

@@ -14,7 +14,7 @@ var rowFixes = []fixTrial{
 		"give each grant a new locked_by. Start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE)",
 		"start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE); locked_by is the host, so let no two runs overlap on one host",
 		"add FOR SHARE (MariaDB: LOCK IN SHARE MODE) to the check",
-		"give each grant a new locked_by, and unlock only where it matches",
+		"give each grant a new locked_by. Unlock only where it matches",
 		"storage checks an attempt number from the acquiring transaction",
 		"Increment an attempt number in the acquiring UPDATE, read it in that transaction, and never delete the row.",
 		"use the database's clock in sessions whose time zone is UTC",

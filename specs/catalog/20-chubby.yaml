@@ -11,6 +11,8 @@ restricted-by:
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
 caveats:
   - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+conditions:
+  - {faults: [restart, failover], assumes: the service keeps its data}
 verdict: unsafe
 recipe: version-check
 repairs:

@@ -17,6 +17,8 @@ not-applicable:
   clock-jump:
     reason: the lock client uses a monotonic clock
     source: awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/util/LockClientUtils.java
+conditions:
+  - {when: {guard: reject-lower}, assumes: "the acquiring put raises a counter in the item, and the item is never deleted"}
 verdict: unsafe
 recipe: version-check
 language: java

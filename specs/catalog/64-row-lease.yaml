@@ -8,6 +8,8 @@ products: [ShedLock on JDBC, job tables]
 durations: {lock-at-most-for: 30s}
 not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: specs/row-lease.murphi}
+conditions:
+  - {when: {unlock: checked}, assumes: clients that run at the same time have different values of locked_by}
 verdict: unsafe
 recipe: row-lease
 language: python
@@ -17,7 +19,7 @@ repairs:
   - {params: {guard: in-store}, title: "give each grant a new locked_by. Start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE)"}
   - {params: {guard: reject-lower}, title: storage checks an attempt number from the acquiring transaction}
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {unlock: checked}, title: "give each grant a new locked_by, and unlock only where it matches"}
+  - {params: {unlock: checked}, title: "give each grant a new locked_by. Unlock only where it matches"}
   - {params: {clock: database}, title: use the database's clock in sessions whose time zone is UTC}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
 takeover:

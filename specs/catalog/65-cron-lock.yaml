@@ -6,6 +6,8 @@ keywords: [runs twice, duplicate job]
 family: single service
 backend: SQL databases
 products: [ShedLock lockAtLeastFor]
+conditions:
+  - {when: {key: job}, assumes: "the database's clock times the lock, and the job ends before lockAtMostFor"}
 verdict: unsafe
 notes:
   - lockAtLeastFor is a matter of durations, so it takes effect only with --timing bounded.

@@ -13,6 +13,9 @@ not-applicable:
     source: "PostgreSQL manual, Explicit Locking: Advisory Locks"
     unless: {idle-session: ends}
   renewal-stops: *no-lease
+conditions:
+  - {when: {pooler: session}, assumes: the pooler resets a session when its client disconnects}
+  - {faults: [failover], assumes: a failover stops the old primary}
 verdict: unsafe
 recipe: pg-advisory
 language: java
@@ -45,7 +48,7 @@ caveats:
     text: Otherwise use --commit after-unlock.
   - kind: precondition
     when: {guard: reject-lower}
-    assumes: storage checks the token atomically, and each token is committed before use and comes from no cached sequence
+    assumes: each token is committed before use and comes from no cached sequence
   - kind: assumed
     when: {scope: session, idle-session: stays}
     assumes: no idle timeout or pool ends the holder's session

@@ -14,6 +14,8 @@ sources:
   loop-wait: *file
   retry-timeout: *file
   safety-margin: patroni/patroni docs/watchdog.rst
+conditions:
+  - {assumes: "the DCS is etcd and keeps its data, and failsafe_mode is off"}
 verdict: unsafe
 remark: A watchdog does not cover a pause between acquiring the key and promoting, or a frozen machine; see --faults pause,freeze.
 remark-suggests: [pause, freeze]

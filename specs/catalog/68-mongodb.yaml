@@ -11,6 +11,8 @@ durations: {lifetime: 30s, heartbeat: lifetime/5}
 sources:
   lifetime: gottscj/Hangfire.Mongo src/Hangfire.Mongo/MongoStorageOptions.cs
   heartbeat: gottscj/Hangfire.Mongo src/Hangfire.Mongo/DistributedLock/MongoDistributedLock.cs
+conditions:
+  - {faults: [loss], assumes: retryable writes are on}
 verdict: unsafe
 recipe: version-check
 language: java

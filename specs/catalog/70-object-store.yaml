@@ -10,6 +10,8 @@ products: [Amazon S3, Google Cloud Storage]
 not-applicable:
   clock-jump: {reason: the lock never expires, source: &file hashicorp/terraform internal/backend/remote-state/s3/client.go}
   renewal-stops: {reason: the lock is never renewed, source: *file, unless: {takeover: expired}}
+conditions:
+  - {when: {guard: reject-lower}, assumes: "a release marks the object as free and keeps its counter, instead of deleting it"}
 verdict: unsafe
 assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
 caveats:

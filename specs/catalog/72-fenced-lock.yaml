@@ -13,6 +13,8 @@ sources:
   heartbeat-interval: *file
 notes:
   - From 5.5, FencedLock needs an Enterprise licence.
+conditions:
+  - {when: {mode: cp}, faults: [failover], assumes: the CP group keeps its majority and its data}
 verdict: unsafe
 recipe: version-check
 language: java

@@ -6,6 +6,9 @@ family: single service
 backend: File systems
 products: [lock files, job reapers]
 durations: {stale: 10s}
+conditions:
+  - {assumes: file operations are atomic and visible to all clients at once}
+  - {when: {guard: reject-lower}, assumes: "the lock and its number are issued in one step, which a file system cannot do"}
 verdict: unsafe
 repairs:
   - {params: {fence: breaker}, title: stop the old holder and discard its writes in flight before breaking its lock}

@@ -10,6 +10,8 @@ versions: SQS API 2012-11-05
 durations: {visibility-timeout: 30s}
 sources:
   visibility-timeout: boto/botocore botocore/data/sqs/2012-11-05/service-2.json
+conditions:
+  - {when: {handler: idempotent}, assumes: the handler stores the message ID in the same transaction as its effect}
 verdict: unsafe
 assumes: {that: buffering and work end within the visibility timeout, unless: {hold: overruns}, untimed: true}
 remark: A standard queue can deliver a message twice whatever the timeout; see --faults duplicate.

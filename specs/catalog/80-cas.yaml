@@ -7,6 +7,9 @@ backend: Any store
 products: [ETags, version columns, append-only logs]
 not-applicable:
   clock-jump: {reason: compare-and-set reads no clock, source: specs/cas.murphi}
+conditions:
+  - {assumes: versions never repeat}
+  - {when: {retry: checks-id}, faults: [loss], assumes: "each update's ID is stored under a unique key, atomically with its write"}
 verdict: safe
 assumes: {that: an update changes one record and has no side effects}
 repairs:

@@ -133,21 +133,8 @@ func (b *Batch) internCaveats(list report.CaveatList) (copied report.CaveatList)
 
 // withSources adds to r its command line and the positions of its rules.
 func withSources(r *report.Report, p *verify.Plan, command string) *report.Report {
-	p, r.Command = p.PlanOf(r), command
-	dir := p.Target.Dir
-	if r.Library {
-		dir = "specs/"
-	}
-	builtIn := map[string]bool{} // parts that a user's model includes from the library
-	for _, s := range p.Model.Sources {
-		builtIn[s.Name] = s.Library && !r.Library
-	}
-	r.Places = make([]report.Place, len(p.Model.Rules))
-	for i, rule := range p.Model.Rules {
-		if r.Places[i].File = dir + p.Target.File; !builtIn[rule.Start.File] {
-			r.Places[i] = report.Place{File: dir + rule.Start.File, Line: rule.Start.Line, Column: rule.Start.Col}
-		}
-	}
+	r.Command = command
+	r.Places = p.PlanOf(r).Places()
 	return r
 }
 

@@ -35,6 +35,14 @@ type Fault struct {
 	Aside string // the product's own terms for it, in parentheses after a space
 }
 
+// WithSize names one fault of a length or size: "a client pause of 20s".
+func (f Fault) WithSize(size string) string {
+	if f.Kind == "freeze" {
+		return "a VM that is suspended for " + size
+	}
+	return f.Short + " of " + size
+}
+
 // faults describes the standard kinds, in the order of murphi.FaultKinds. {store} stands for the system that holds the lock.
 var faults = []Fault{
 	{Kind: "pause", Label: "client stalls", Group: "client", Rank: 2,

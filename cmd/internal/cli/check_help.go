@@ -32,7 +32,7 @@ What goes wrong:
   --clock-jump 2s   one clock steps by up to this much
   --faults LIST     failover, restart, crash, ... (lockcheck help faults)
 Output:
-  --brief           one screen (the default on a terminal)
+  --brief           only the answer (the default on a terminal)
   -o FILE           also write the result, in the format of its extension
 
 check explores every reachable state, and is INCOMPLETE if it reaches a limit

@@ -30,7 +30,7 @@ func (s *appearance) addColourFlag(cmd *cobra.Command) {
 }
 
 func (s *appearance) addBriefFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&s.brief, "brief", false, "fit the result on one screen (the default on a terminal; --brief=false for the long result)")
+	cmd.Flags().BoolVar(&s.brief, "brief", false, "print the answer without the details (the default on a terminal; --brief=false for the long result)")
 	s.briefFlag = cmd.Flag("brief")
 }
 

@@ -58,6 +58,10 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return cmp.Or(a.sizedFaultHint(cmd, name, kind), faultHint(kind))
 	}
 
+	if longer := paramStartingWith(cmd, name); longer != "" {
+		return didYouMean("--" + longer)
+	}
+
 	value := strings.Replace(name, "markdown", "md", 1)
 	if flag := flagWithValue(cmd, value); flag != "" {
 		return didYouMean("--" + flag + " " + value)
@@ -158,6 +162,20 @@ func (a *app) faultKinds(cmd *cobra.Command) []string {
 		return murphi.FaultKinds
 	}
 	return slices.Concat(murphi.FaultKinds, a.target.FaultKinds())
+}
+
+// paramStartingWith returns the only parameter of the model whose first words are a name, or "".
+func paramStartingWith(cmd *cobra.Command, name string) string {
+	var longer []string
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden && f.Annotations[paramOf] != nil && strings.HasPrefix(f.Name, name+"-") {
+			longer = append(longer, f.Name)
+		}
+	})
+	if len(longer) != 1 {
+		return ""
+	}
+	return longer[0]
 }
 
 // faultNamed returns the kind of fault that a flag names, or "". The name may be the kind's last

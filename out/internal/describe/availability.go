@@ -80,6 +80,8 @@ func eachAlone(groups ...[]string) string {
 func RequirementFigures(r *report.Report) (sentences []string) {
 	for _, q := range r.Requirements {
 		switch {
+		case r.Result.Verdict == checker.Safe && q.Outage == nil && q.Availability != nil:
+			sentences = append(sentences, prose.Sentence(q.Availability.TakeoverText()))
 		case q.Verdict == checker.Safe:
 			sentences = append(sentences, prose.Sentence(q.Figure))
 		case q.Verdict != checker.Unsafe:

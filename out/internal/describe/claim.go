@@ -110,6 +110,8 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return ""
 	case first.Decision == checker.Holds && words.LosesData(shown.Name): // the promise would seem to contradict the headline
 		return ""
+	case first.Decision == checker.Holds && r.Library && len(r.Config.Faults) == 0 && r.Config.Timing != "bounded": // nothing tested it
+		return ""
 	case first.Decision == checker.Holds:
 		return stillHolds(r, w)
 	case r.FurtherFlaw(first.Name) != nil:

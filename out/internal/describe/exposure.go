@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"lockcheck/checker"
@@ -84,7 +85,7 @@ func Except(r *report.Report) (clause string, more int) {
 		return "", 0
 	}
 
-	_, risks := Exposed(r, 0)
+	_, risks := Exposed(r)
 	return "outside this check, " + risks[0].Text, len(risks) - 1
 }
 
@@ -135,8 +136,11 @@ func lostUpdate(job *report.ReadingJob) string {
 }
 
 // Exposed lists the risks from the jobs and faults that a SAFE left out, the worst first, with a
-// heading. To save rows, up to fold of the last faults share one.
-func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
+// heading.
+func Exposed(r *report.Report) (heading string, risks []Risk) { return ExposedUpTo(r, math.MaxInt) }
+
+// ExposedUpTo is [Exposed], but names only so many faults, and counts the rest.
+func ExposedUpTo(r *report.Report, named int) (heading string, risks []Risk) {
 	e := r.Exposure
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", nil
@@ -151,7 +155,7 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	if crossesResources(e) {
 		risks = append(risks, crossResourceRisk(e))
 	}
-	risks = append(risks, faultRisks(r, fold)...)
+	risks = append(risks, faultRisks(r, named)...)
 	if e.ExtraClient != nil && !extraClientBreaks(e) {
 		risks = append(risks, extraClientRisk(r))
 	}
@@ -177,13 +181,11 @@ func extraClientRisk(r *report.Report) Risk {
 	return Risk{"one more client can " + wording(r, effect.Property).Harm, effect.Flags}
 }
 
-// faultRisks returns a risk for each fault outside the check that does harm. Up to fold of the
-// last ones are only counted, but the first two are always named.
-func faultRisks(r *report.Report, fold int) (risks []Risk) {
-	const alwaysNamed = 2
+// faultRisks returns a risk for each fault outside the check that does harm. Beyond named faults, it
+// only counts them.
+func faultRisks(r *report.Report, named int) (risks []Risk) {
 	e := r.Exposure
 	harmful := slices.Concat(breaking(e.Faults), report.WithOutcome(e.Faults, report.Minor))
-	named := max(len(harmful)-fold, alwaysNamed)
 	if named >= len(harmful)-1 { // counting a single fault would save no row
 		named = len(harmful)
 	}
@@ -191,7 +193,7 @@ func faultRisks(r *report.Report, fold int) (risks []Risk) {
 	for _, fault := range harmful[:named] {
 		name := faultOf(r, fault.Kind).Short
 		if fault.From != "" {
-			name += " of " + fault.From
+			name = faultOf(r, fault.Kind).WithSize(fault.From)
 		}
 		if fault.Combined {
 			name += ", with " + accompanyingFaults(r, fault.Kind) + ","
@@ -280,7 +282,7 @@ func adviceTopics(r *report.Report, e *report.Exposure) (topics []string) {
 	if r.Single != nil || r.Bounded != nil || e.Enough != nil || hasSmallLimit {
 		topics = append(topics, "durations")
 	}
-	if e.Fix != nil || r.Remedies != nil {
+	if e.Fix != nil {
 		topics = append(topics, "repairs")
 	}
 	if e.Faults != nil {
@@ -331,13 +333,20 @@ func Unmodelled(r *report.Report) string {
 	if len(absent) == 0 {
 		return ""
 	}
-	names := shortNames(r, absent)
+	names := pluralNames(r, absent)
 
 	// If the model lacks every fault of the lock's store, one phrase stands for them all.
 	storeFaults := filter(words.Faults(""), func(f words.Fault) bool { return f.OfStore })
 	absentElsewhere := filter(absent, func(e report.FaultEffect) bool { return !words.FaultOf("", e.Kind).OfStore })
 	if len(absent)-len(absentElsewhere) == len(storeFaults) {
-		names = append(shortNames(r, absentElsewhere), "failures of "+words.Store(r.Backend))
+		names = append(pluralNames(r, absentElsewhere), "failures of "+words.Store(r.Backend))
 	}
-	return "the model lacks " + phrase.And(names)
+	return "not checked: " + phrase.And(names)
+}
+
+func pluralNames(r *report.Report, effects []report.FaultEffect) (names []string) {
+	for _, effect := range effects {
+		names = append(names, faultOf(r, effect.Kind).Plural)
+	}
+	return names
 }

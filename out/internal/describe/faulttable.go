@@ -201,7 +201,7 @@ func FaultTableNotes(e *report.Explanation) (facts Facts) {
 	facts = facts.With("Together", combinations(e))
 
 	if exposure.Fix != nil { // it needs no "Even so", because the table shows what remains
-		facts = facts.With("Fix", fixText(exposure.Fix, true, false))
+		facts = facts.With("Fix", fixText(exposure.Fix, true))
 		facts = facts.With(CodeLabel, Recipes(r)...)
 	} else if broken := breaking(exposure.Faults); len(broken) > 0 {
 		facts = facts.With("Fix", noFix(r, exposure.Property, broken))

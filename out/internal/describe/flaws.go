@@ -83,7 +83,7 @@ func FlawFacts(flaw report.Flaw) Facts {
 	case e.Fix == nil:
 		facts = facts.With("Fix", noFix(r, r.Violation().Name, askedFaults(r)))
 	case !e.Fix.Unverified:
-		text := joined(fixText(e.Fix, false, false), fixSize(e))
+		text := joined(fixText(e.Fix, false), fixSize(e))
 		if e.Fix.FailsAssertion {
 			text += " Verify fails until you have repaired finding 1 too."
 		}

@@ -122,6 +122,11 @@ func WorkTime(r *report.Report) string {
 	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
 		return ""
 	}
+	hasNoLimit := !r.Work.Undecided && r.Work.FirstUnsafe == "" && r.Work.Flag != "shutdown"
+	isRenewed := r.Renewal != nil && r.Renewal.Every != ""
+	if hasNoLimit && isRenewed {
+		return "The job's length does not matter, because the lease is renewed."
+	}
 	limit := workLimit(*r.Work, r.Job)
 	hasBound := !r.Work.Undecided && r.Work.LastSafe != "" && r.Work.FirstUnsafe != ""
 	if hasBound {
@@ -146,7 +151,7 @@ func workLimit(l report.FaultLimit, job *report.Job) string {
 	case l.LastSafe == "":
 		return "it is unsafe however short " + work + " is"
 	case l.FirstUnsafe == "":
-		return work + " may take even " + l.LastSafe
+		return work + " may take " + l.LastSafe + ", the longest that was tried"
 	}
 	return work + " must take less than " + l.FirstUnsafe
 }

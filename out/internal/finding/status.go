@@ -92,6 +92,19 @@ func Caveats(c *report.Compared) (texts []string) {
 			texts = append(texts, caveat.String())
 		}
 	}
+	return append(texts, otherConditions(c)...)
+}
+
+// otherConditions returns the conditions of a SAFE that are no caveats. A check that passes with a lesser
+// harm has no other statement of its conditions, so it gets them all.
+func otherConditions(c *report.Compared) (texts []string) {
+	isSafe := c.Verdict() == checker.Safe.String()
+	keepsData := c.Wanted.NoDataLoss && !c.Failed()
+	for _, condition := range c.Conditions() {
+		if isSafe && condition.Kind == "" || !isSafe && keepsData {
+			texts = append(texts, "condition: "+condition.Sentences)
+		}
+	}
 	return texts
 }
 

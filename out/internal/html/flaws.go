@@ -46,7 +46,7 @@ func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
 		}
 		s := scene.Continued(shown, scene.Shown(shown))
 		for _, step := range s.Outline(maxSteps) {
-			item := FlawStep{Number: step.Index, Time: step.Time, Text: prose.Clip(s.Caption(step)), Fault: step.Fault}
+			item := FlawStep{Number: step.Index, Time: step.Time, Text: prose.Clip(s.Caption(step) + step.Aside()), Fault: step.Fault}
 			if startsLoop := s.Trace.Loop != nil && step.Index == *s.Trace.Loop+1; startsLoop {
 				item.Outcome = "LOOP"
 			}

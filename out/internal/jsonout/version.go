@@ -54,12 +54,13 @@ func (v Version) assumptions(r *report.Report) []string {
 type (
 	// resultKeys are the other keys that version 2 adds to a result.
 	resultKeys struct {
-		Command string       `json:"command"`
-		Options []string     `json:"options"`
-		Notes   []string     `json:"notes"`
-		Repairs []jsonRemedy `json:"repairs,omitempty"`
-		Work    *jsonLimit   `json:"work_limit,omitempty"`
-		Single  *jsonLimit   `json:"single_fault_limit,omitempty"`
+		Command    string             `json:"command"`
+		Options    []string           `json:"options"`
+		Notes      []string           `json:"notes"`
+		Conditions []report.Condition `json:"conditions"`
+		Repairs    []jsonRemedy       `json:"repairs,omitempty"`
+		Work       *jsonLimit         `json:"work_limit,omitempty"`
+		Single     *jsonLimit         `json:"single_fault_limit,omitempty"`
 
 		Requirements []jsonRequirement `json:"requirements,omitempty"`
 
@@ -111,6 +112,7 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 		Work: jsonLimitOf(r.Work), Single: jsonLimitOf(r.Single), Answer: describe.Answer(r), Exposure: v.exposure(r),
 		Diagnosis: v.diagnosis(describe.Diagnosed{Diagnosis: r.Diagnosis}),
 	}
+	j.Conditions = append([]report.Condition{}, (&report.Compared{Report: r, Caveats: r.CaveatList}).Conditions()...)
 	if r.Ambiguity != "" {
 		j.Notes = append(j.Notes, r.Ambiguity)
 	}

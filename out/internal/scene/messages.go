@@ -46,6 +46,9 @@ func (s *Scene) addMessages(owners report.Owners) {
 		if m.Source == m.Target || m.Source < 0 || m.Target < 0 || s.serves(m.Source) && s.serves(m.Target) {
 			continue
 		}
+		if s.Parties[m.Source].Kind == Storage && s.serves(m.Target) { // a response, which its client passes on
+			continue
+		}
 		if s.Parties[to.Lane].Kind == Storage && from.Token != "" {
 			to.Token = from.Token // the client may have a newer one by now
 		}

@@ -67,6 +67,9 @@ type Step struct {
 	Highlighted bool   // it sets the checked variant apart
 	Remark      string // says how, or is empty
 	rejects     bool   // its sentence says that it rejects a write
+
+	Effects []string // what its sentence omits, such as "this ends B's lock"
+	Place   string   // the file and line of its rule, for a fault or the outcome in a user's model
 }
 
 // Counterexample returns the violated property to show. It returns nil if there
@@ -140,6 +143,8 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	s.addKeys(r)
 	s.addQueues(r.Queue)
 	s.markSteps(r)
+	s.addEffects()
+	s.addPlaces(r)
 	if s.endsInHerd() {
 		s.blameWatches()
 	}
@@ -264,6 +269,8 @@ func (s *Scene) tokenOf(i int, clients []string) string {
 	switch {
 	case c == "" || step.Fault != "":
 	case strings.HasPrefix(step.Line, serviceLine) && s.Belief.Tokens[i][c] != s.Belief.Tokens[i+1][c]:
+		return s.Belief.Tokens[i+1][c]
+	case s.Property == "tokens-increase" && i == len(s.Trace.Steps)-1: // the token that fails to rise
 		return s.Belief.Tokens[i+1][c]
 	case strings.HasPrefix(step.Line, workLine), strings.HasPrefix(step.Line, storageLine):
 		return s.Belief.Tokens[i][c]

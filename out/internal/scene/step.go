@@ -83,7 +83,11 @@ func (s *Scene) caption(step *Step, token string) string {
 	if slices.Contains(step.Roles, "cleanup") {
 		text = cmp.Or(s.cleanup(step), text)
 	}
-	if token != "" && !strings.Contains(text, "token") && !slices.Contains(strings.Fields(text), token) {
+	lacksToken := token != "" && !strings.Contains(text, "token") && !slices.Contains(strings.Fields(text), token)
+	if resource := s.resourceOf(step); resource != "" {
+		text += ", resource " + resource
+	}
+	if lacksToken {
 		text += ", token " + token
 	}
 	if s.Parties[step.Lane].Kind == Node { // one node's step does not show that it completes a quorum

@@ -20,7 +20,7 @@ type TextOptions struct {
 	Colour bool
 	Full   bool // list every step with all its changes
 	Stats  bool // list how often each rule was enabled and taken
-	Brief  bool // fit one screen; Full and Stats override it
+	Brief  bool // omit the details; Full and Stats override it
 	Lanes  bool // draw the run of a long result as a diagram, instead of listing its steps
 
 	JSONVersion int // for JSON formats; 0 is 1

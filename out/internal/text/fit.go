@@ -1,58 +1,17 @@
 package text
 
-// The priorities of blocks, from the highest to the lowest.
+import "lockcheck/out/internal/term"
+
+// The brief forms of threshold and explain fit a screen. These are their limits, in rows.
 const (
-	always = iota
-	essential
-	important
-	optional
+	briefRows      = term.Height - 1 // the next prompt takes one
+	briefLimitRows = 21              // of threshold
+	briefParagraph = 6
 )
 
-// block is a group of lines that is shown whole or not at all.
-type block struct {
-	*printer
-	priority int
-}
-
-// block captures what write prints, so that [printer.fit] can decide later whether to show it.
-func (p *printer) block(priority int, write func(*printer)) block {
-	b := block{newPrinter(p.opt), priority}
-	b.labelWidth = p.labelWidth
-	write(b.printer)
-	return b
-}
-
-// fit writes as many blocks as keep the whole output within maxRows. It chooses them by priority,
-// but writes them in their given order. Blocks of priority always are written even if they do not fit.
-func (p *printer) fit(maxRows int, blocks []block) {
-	room := maxRows - p.rows()
-	chosen := make([]bool, len(blocks))
-	for priority := always; priority <= optional; priority++ {
-		for i, b := range blocks {
-			if b.priority != priority {
-				continue
-			}
-			if priority == always || b.rows() <= room {
-				chosen[i] = true
-				room -= b.rows()
-			}
-		}
+// hintWithin adds the line that names the long result, if the output then has at most maxRows.
+func (p *printer) hintWithin(maxRows int) {
+	if p.rows() < maxRows {
+		p.field("More", moreHint)
 	}
-
-	for i, b := range blocks {
-		if chosen[i] {
-			p.lines = append(p.lines, b.lines...)
-			p.overflow += b.overflow
-		}
-	}
-}
-
-// rowsOf counts the rows of the blocks that have the given priority or a higher one, which is a lower number.
-func rowsOf(blocks []block, priority int) (rows int) {
-	for _, b := range blocks {
-		if b.priority <= priority {
-			rows += b.rows()
-		}
-	}
-	return rows
 }

@@ -94,7 +94,7 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 // gateRun writes the counterexample of a cell that fails a gate, and the command that repeats it.
 func (p *printer) gateRun(example finding.Finding) {
 	r := example.Check.Report
-	p.story(scene.Continued(r, r.Paced(example.Property)), p.rows()+briefRows)
+	p.story(scene.Continued(r, r.Paced(example.Property)))
 	p.stuckState(r, example.Property)
 	p.blank()
 	p.paragraphs(scene.StuckText(example.Property.Trace), describe.Start(r, example.Property))

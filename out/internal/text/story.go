@@ -9,37 +9,24 @@ import (
 	"lockcheck/out/internal/term"
 )
 
-// story writes the key steps of a run. Steps can wrap, so it tries ever fewer of them until the
-// whole output fits within maxRows.
-//
-// A short run of a user's model is written whole, because nothing says which of its steps matter.
-func (p *printer) story(s *scene.Scene, maxRows int) {
+// A run of up to wholeRun steps is written whole. A longer one is abridged to the most important of them.
+const wholeRun, abridgedRun = 30, 20
+
+// story writes a run as a numbered list.
+func (p *printer) story(s *scene.Scene) {
 	p.blank()
-	if isShortOwnRun(s) {
-		p.storySteps(s, s.Outline(len(s.Steps)))
-		return
+	count := len(s.Steps)
+	if !storyIsWhole(s) {
+		count = abridgedRun
 	}
-
-	start := len(p.lines)
-	for count := maxStory; count > 0; count-- {
-		p.lines = p.lines[:start] // discard the previous attempt
-		p.storySteps(s, s.Outline(count))
-		if p.rows() <= maxRows {
-			return
-		}
-	}
+	p.storySteps(s, s.Outline(count))
 }
 
-func isShortOwnRun(s *scene.Scene) bool {
-	const shortRun = 30 // steps
-	return !s.Library && len(s.Steps) <= shortRun
-}
+// storyIsWhole reports whether [printer.story] writes every step.
+func storyIsWhole(s *scene.Scene) bool { return len(s.Steps) <= wholeRun }
 
-// storyIsWhole reports whether [printer.story] writes every step, if it has room.
-func storyIsWhole(s *scene.Scene) bool { return isShortOwnRun(s) || len(s.Steps) <= maxStory }
-
-// storySteps writes some steps of a run as a numbered list. It marks the faults, the outcome, and
-// the start of a loop that repeats for ever.
+// storySteps writes some steps of a run as a numbered list. It marks the faults, the outcome, each gap, and
+// the start of a loop that repeats for ever. With colour, the other key steps are bold.
 func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 	abridged := len(steps) < len(s.Steps)
 	if abridged {
@@ -53,7 +40,12 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 	loopStart := slices.IndexFunc(steps, func(step *scene.Step) bool { return scene.Repeats(s.Trace, step.Index) })
 	occurrences := s.Repeats()
 
+	previous := 0
 	for i, step := range steps {
+		if gap := step.Index - previous - 1; gap > 0 {
+			p.line("     ... " + prose.Plural(gap, "step"))
+		}
+		previous = step.Index
 		if i == loopStart {
 			p.styled(scene.LoopHeading, term.Bad)
 		}
@@ -63,14 +55,14 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 			prefix += fmt.Sprintf("%*s  ", timeWidth, step.Time)
 		}
 
-		text := s.Caption(step)
-		if step.Remark != "" {
-			text += " (" + step.Remark + ")"
-		}
+		text := s.Caption(step) + step.Aside()
 		if times := occurrences[step.Index-1]; abridged && times > 1 {
 			text += fmt.Sprintf(" (first of %d times)", times)
 		}
 		style := term.Plain
+		if step.Key || step.Highlighted {
+			style = term.Bold
+		}
 		if step.Fault != "" {
 			text += " [fault: " + step.Fault + "]"
 			style = term.Caution
@@ -78,6 +70,9 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 		if step.Final {
 			text += " [" + step.Outcome + "]"
 			style = term.Bad
+		}
+		if step.Place != "" {
+			text += " at " + step.Place
 		}
 		if p.wholeSteps {
 			p.line(prefix + term.Paint(prose.OneLine(text), style, p.opt.Colour))

@@ -205,6 +205,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	r.Requirements = decided
 	if c.Asked.MaxFailover != "" {
 		r.Assumptions = append(r.Assumptions, stepAssumptions(figures)...)
+		r.OtherConditions = append(r.OtherConditions, takeoverConditions(figures)...)
 	}
 
 	if safetyIsIncidental && r.Result.Verdict == checker.Safe {
@@ -227,6 +228,7 @@ func attributeToLock(loop, lock *report.Report) {
 	loop.Model.Name = lock.Model.Name
 	loop.Model.Title = lock.Model.Title
 	loop.Library = true
+	loop.OtherConditions = nil // of the loop as if it were a user's model
 	loop.Origins = lock.Origins
 	loop.Sources = lock.Sources
 	loop.Config.Changed = lock.Config.Changed

@@ -97,6 +97,21 @@ func stepAssumptions(a *report.Availability) []string {
 	return nil
 }
 
+// takeoverConditions returns what a deployment must ensure for the takeover times to hold.
+func takeoverConditions(a *report.Availability) []report.Condition {
+	all := []report.Condition{report.Assumed("another client is already waiting when the holder dies", "")}
+	if a.RenewedBy == "" { // otherwise a caveat says what an outage does
+		all = append(all, report.Assumed("the store stays up during a takeover", ""))
+	}
+	switch {
+	case a.AssumesNoStepBack:
+		all = append(all, report.Assumed("no clock steps back during a takeover", "Give the size of a step with --clock-jump."))
+	case a.OutvotesStepBack:
+		all = append(all, report.Assumed("every node is up during a takeover", "Otherwise a clock that steps back can delay it."))
+	}
+	return all
+}
+
 // stepSize returns how far the clock can step back in all.
 func (p *Product) stepSize() (total time.Duration, err error) {
 	var sizes []time.Duration

@@ -61,8 +61,9 @@ func (c check) assumptions() report.CaveatList {
 
 	// An entry that is fenced only by a flag has no precondition about that in the catalogue.
 	fencedByFlag := c.Fenced(c.Settings.Params) && c.guard() != c.DefaultOf(c.FlagOf("guard"))
-	if c.Catalogued() && fencedByFlag && len(all.Of(report.CaveatPrecondition)) == 0 {
-		all = append(all, report.Assumption(report.CaveatPrecondition, "storage checks the token atomically with every write", ""))
+	atomicCheck := report.Assumption(report.CaveatPrecondition, "storage checks the token atomically with every write", "")
+	if c.Catalogued() && fencedByFlag && !slices.Contains(all, atomicCheck) {
+		all = append(all, atomicCheck)
 	}
 	all = slices.Concat(c.selectionAssumption(), c.idComesWithGrant(), all)
 

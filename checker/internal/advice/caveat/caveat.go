@@ -37,6 +37,7 @@ func Apply(ctx context.Context, config *subject.Config, r *report.Report) {
 		const text = "In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."
 		setCaveats(r, list(report.CaveatUntested, text))
 	}
+	c.addConditions(r)
 	r.Notes = append(r.Notes, c.quorumNote()...)
 	if !concernsQuorum(r) {
 		r.Background = append(r.Background, c.quorumNote()...)

@@ -35,7 +35,12 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 		}
 		exemption := c.Entry.NotApplicable[kind]
 		exemptions = append(exemptions, exemption.Reason)
-		r.Notes = append(r.Notes, kind+" does not apply: "+exemption.Reason)
+		note := kind + " does not apply: " + exemption.Reason
+		r.Notes = append(r.Notes, note)
+		if exemption.Assumes != "" { // which says the same
+			r.Background = append(r.Background, note)
+			r.OtherConditions = append(r.OtherConditions, report.Assumed(exemption.Assumes, exemption.More))
+		}
 		actsAs = cmp.Or(actsAs, exemption.ActsAs)
 	}
 
@@ -62,6 +67,8 @@ func (c check) qualifyImmunity(r *report.Report) {
 	if asIfSafe.Qualifier.Mark == report.NotApplicable {
 		r.Qualifier = asIfSafe.Qualifier
 		r.Notes = append(r.Notes, asIfSafe.Notes...)
+		r.Background = append(r.Background, asIfSafe.Background...)
+		r.OtherConditions = asIfSafe.OtherConditions
 	}
 }
 

@@ -1,6 +1,7 @@
 package exposure
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -47,7 +48,7 @@ func longerLease(ctx context.Context, check subject.Check) (*report.LongerLease,
 
 	option := limits.OptionFor(check, lease.Flag)
 	return &report.LongerLease{
-		Option:       option.Name,
+		Option:       cmp.Or(option.Argument, option.Name),
 		Value:        longer.String(),
 		Work:         work.Text,
 		StopsRenewal: option.Sets["renewal"] == "off",

@@ -29,7 +29,7 @@ interface View {
   pauses: { lane: number; from: number; to: number; note: string }[];
 }
 interface Moment {
-  time: string; seconds: number; status: string; says: string; token: string; lowest: string;
+  time: string; seconds: number; status: string; says: string; token: string; lowest: string; noLowest?: boolean;
   waiting: number; accepted: number; refused: number; stale: number;
   leases?: { client: string; left: number; whole: number }[];
   queue?: { nodes: QueueNode[]; woken: string[]; total: number };
@@ -50,6 +50,7 @@ interface Remedy { flags: string; params: Params; faults?: string; title: string
 interface Answer { clause: string; except: string; sentences: string[]; exposed: string; risks: string[]; facts: { label: string; texts: string[] }[]; findings: FurtherFinding[] }
 interface FurtherFinding { heading: string; sentences: string[]; draw: string; fix: string; verify: string; steps: { number: number; time: string; text: string; fault: string; outcome: string }[] }
 interface Check {
+  example?: Run;
   foundWith?: string;
   verdict: string; answer: Answer; command: string; remedies: Remedy[]; run?: Run;
   meanings: Params;

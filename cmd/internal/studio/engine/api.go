@@ -93,6 +93,8 @@ type Moment struct {
 	Status   string  `json:"status"` // free, held, protected (a believer without the lock cannot write), split-brain or broken
 	Says     string  `json:"says"`   // the status in words
 
+	NoLowest bool `json:"noLowest,omitempty"` // the model does not show storage's token, so Lowest says nothing
+
 	Leases []Lease `json:"leases,omitempty"` // by client, where time counts
 	Queue  *Queue  `json:"queue,omitempty"`  // of a queue lock
 	Quorum *Quorum `json:"quorum,omitempty"` // of Redlock
@@ -168,11 +170,12 @@ type Violation struct {
 // CheckRequest asks for an exhaustive check.
 type CheckRequest struct {
 	Setup      Setup    `json:"setup"`
-	Timing     string   `json:"timing"`          // any or bounded
-	Properties []string `json:"properties"`      // none: those that the protocol promises
-	Explain    bool     `json:"explain"`         // with margin, remedies and counterexample
-	MaxStates  int64    `json:"maxStates"`       // 0: as many as the place allows
-	Brief      bool     `json:"brief,omitempty"` // after a violation, other properties may stay undecided
+	Timing     string   `json:"timing"`            // any or bounded
+	Properties []string `json:"properties"`        // none: those that the protocol promises
+	Explain    bool     `json:"explain"`           // with margin, remedies and counterexample
+	MaxStates  int64    `json:"maxStates"`         // 0: as many as the place allows
+	Brief      bool     `json:"brief,omitempty"`   // after a violation, other properties may stay undecided
+	Example    bool     `json:"example,omitempty"` // a SAFE gets a run too
 }
 
 // Check is the answer: the result as `check --format json` has it, and for a
@@ -194,6 +197,8 @@ type Check struct {
 
 	// FoundWith is the fault under which alone Run was found, so that a shorter run may exist.
 	FoundWith string `json:"foundWith,omitempty"`
+	// Example is, if possible, the run that breaks the lock without its safeguard.
+	Example *Run `json:"example,omitempty"`
 }
 
 // Tolerances holds the safe pause, the outage and the failover of a setup.

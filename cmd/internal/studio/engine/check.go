@@ -46,6 +46,8 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 		}
 		c.FoundWith = q.FoundWith
 		c.Run, err = counterexample(p, r)
+	} else if req.Example {
+		c.Example, err = example(ctx, p, r)
 	}
 	return c, err
 }

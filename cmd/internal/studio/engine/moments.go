@@ -49,6 +49,7 @@ func (v *view) moments(violations []Violation) (all []Moment) {
 		}
 		m.Waiting = len(v.where(func(c string) bool { return !served[c] && !v.idle(i, c) }))
 		m.Lowest = numberText(s.number("highest", ""))
+		m.NoLowest = s.observe("highest", "") == ""
 		if m.Status, m.Says = v.status(s); harm != "" {
 			m.Status, m.Says = statusBroken, harm
 		}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -105,4 +106,22 @@ func counterexample(p *verify.Plan, r *report.Report) (*Run, error) {
 	}
 	found := replay.Violation{Property: replay.Property{Name: q.Name}, Step: len(q.Trace.Steps), Why: q.Trace.Why}
 	return told(r, v, v.violations([]replay.Violation{found}), "")
+}
+
+// example describes the run that illustrates a SAFE report, as a picture does. It returns nil if there is none.
+func example(ctx context.Context, p *verify.Plan, r *report.Report) (*Run, error) {
+	q, err := p.Example(ctx, r)
+	if q == nil {
+		return nil, err
+	}
+	run, err := replay.OfTrace(p, q.Trace)
+	if err != nil {
+		return nil, err
+	}
+	shown, err := run.Report(nil, report.Simulated)
+	if err != nil {
+		return nil, err
+	}
+	shown.Command = r.Command
+	return told(shown, newView(run, "The lock withstands this run."), []Violation{}, "")
 }

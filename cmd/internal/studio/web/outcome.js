@@ -31,7 +31,7 @@ export function outcomeOf({ violations, writes, view }) {
 /**
  * What the exhaustive check says about the settings of a run. result is undefined until it is up
  * to date. except names the first risk outside a SAFE. excluded: the check lacks the run's
- * fault. aside: these are not the selected settings, so no verdict bar qualifies them.
+ * fault. aside: the verdict bar has another verdict, so it does not qualify this one.
  * @typedef {{result?: Check, except?: string, busy: boolean, excluded?: boolean, aside?: boolean}} Evidence
  */
 

@@ -7,11 +7,10 @@ import { judge, signs, stepIn } from './outcome.js';
 import { OutOfDate } from './parts.js';
 import { Timeline } from './timeline.js';
 
-/** The four figures of the lock after the current step. @param {{moment: Run['moments'][number]}} props */
+/** The figures of the lock after the current step. @param {{moment: Run['moments'][number]}} props */
 function Status({ moment }) {
-  const figures = [
-    ['Lock', moment.status], ['Token', moment.token || 'none'], ['Storage’s token', moment.lowest || 'none'], ['Waiting', moment.waiting],
-  ];
+  const stored = moment.noLowest ? [] : [['Storage’s token', moment.lowest || 'none']];
+  const figures = [['Lock', moment.status], ['Token', moment.token || 'none'], ...stored, ['Waiting', moment.waiting]];
   return html`<dl class="lock-figures">${figures.map(([name, value]) => html`<div><dt>${name}</dt> <dd>${value}</dd></div>`)}</dl>`;
 }
 
@@ -22,7 +21,7 @@ function Status({ moment }) {
  *   evidence: import('./outcome.js').Evidence, role?: string, span?: number, children?: unknown}} props
  */
 export function Pane({ run, title, step, onStep, stale, evidence, role = '', span, children }) {
-  const outcome = judge(run, stale ? { busy: evidence.busy } : { ...evidence, aside: role === 'other' });
+  const outcome = judge(run, stale ? { busy: evidence.busy } : evidence);
   const now = stepIn(run, step);
   const timed = run.moments.at(-1)?.time && run.view.clients.length > 1 && run.view.known.holds && !run.view.first;
   return html`<div class="pane ${role} ${stale ? 'stale' : ''}" data-outcome=${outcome.tone}>

@@ -34,11 +34,23 @@ function useSide({ backend, catalog }, state, { invalid, selected }) {
   const excluded = Boolean(state && !coversSchedule(state, protocol));
   // The other side has no verdict bar, and only shows the exceptions to a SAFE.
   const explained = selected ? undefined : excluded ? [] : ['safe'];
-  const check = useCheck(backend, state && started ? checkRequest(state, protocol) : null, invalid, explained);
+  const request = state && started ? checkRequest(state, protocol) : null;
+  const check = useCheck(backend, request, invalid, explained);
   const shown = useShown(schedule, check, invalid, !protocol.scripted || state?.show === 'every');
   const playable = protocol.scripted && !shown.unplayable;
   const evidence = { ...evidenceOf(check), busy: check.query.busy || !started, excluded };
-  return { ...shown, run: playable || shown.isFound ? shown.run : undefined, check, evidence, started, playable };
+  return { ...shown, run: playable || shown.isFound ? shown.run : undefined, check, evidence, started, playable, request };
+}
+
+/**
+ * Makes a SAFE side follow the counterexample of the other side. Its own schedule would end well for
+ * another reason, as if fencing had kept a session alive.
+ * @param {Backend} backend @param {ReturnType<typeof useSide>} side @param {ReturnType<typeof useSide>} opposite
+ */
+function useSameRun(backend, side, opposite) {
+  const follows = opposite.isFound && side.check.result?.verdict === 'safe';
+  const query = useQuery(backend, 'check', follows && side.request ? { ...side.request, brief: true, example: true } : null);
+  return follows ? { ...side, run: query.result?.example, stale: query.stale } : side;
 }
 
 /** @param {TabProps} props */
@@ -48,12 +60,16 @@ export function RaceTab(props) {
   const [invalid, setInvalid] = useState(0);
   const comparable = hasToken(protocol);
   const fenced = comparable && valueOf(state, protocol, 'guard') !== 'none';
-  const own = useSide(props, state, { invalid: invalid > 0, selected: true });
-  const { check, run } = own;
-  const alone = !own.playable || (state.show === 'every' && own.isFound);
+  const selected = useSide(props, state, { invalid: invalid > 0, selected: true });
+  const alone = !selected.playable || (state.show === 'every' && selected.isFound);
   const paired = comparable && state.compare && !alone;
-  const opposite = paired && own.started ? withParams(state, catalog, { guard: fenced ? 'none' : 'reject-lower' }) : null;
-  const other = useSide(props, opposite, { invalid: invalid > 0, selected: false });
+  const opposite = paired && selected.started ? withParams(state, catalog, { guard: fenced ? 'none' : 'reject-lower' }) : null;
+  const beside = useSide(props, opposite, { invalid: invalid > 0, selected: false });
+  const own = useSameRun(backend, selected, paired ? beside : selected);
+  const other = useSameRun(backend, beside, selected);
+  const { check, run } = own;
+  // Only a SAFE that the verdict bar does not share needs a warning of its own.
+  const aside = other.check.result?.verdict !== check.result?.verdict;
   const request = checkRequest(state, protocol);
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
   useShare({ check: request, run: own.isFound || !own.playable ? undefined : runRequest(state) });
@@ -81,7 +97,7 @@ export function RaceTab(props) {
       ${run && !own.isFound && html`<p class="intro">${run.intro}</p>`}
       <${Unplayable} reason=${own.unplayable} />
       <div class="panes">${sides.map((side) => (side.run
-        ? html`<${Pane} key=${titleOf(side)} title=${titleOf(side)} run=${side.run} stale=${side.stale} evidence=${side.evidence} span=${span}
+        ? html`<${Pane} key=${titleOf(side)} title=${titleOf(side)} run=${side.run} stale=${side.stale} evidence=${{ ...side.evidence, aside: side === other && aside }} span=${span}
           role=${!paired ? '' : side === own ? 'selected' : 'other'} step=${state.step} onStep=${player.goto} />`
         : html`<div key=${titleOf(side)}></div>`))}</div>
       ${run && html`<${Controls} ...${{ run, player }}>${comparable && !alone && html`<label class="check">

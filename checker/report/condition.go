@@ -1,0 +1,97 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report/words"
+)
+
+// A Condition is something that must be true of the user's system, or a SAFE says nothing about it.
+type Condition struct {
+	// Kind is that of the caveat which states it. It is empty for one that is no caveat, and so
+	// cannot fail a gate.
+	Kind CaveatKind `json:"kind,omitempty"`
+	// Text states it as briefly as possible, usually as a clause.
+	Text string `json:"text"`
+	// Advice says in sentences what to do if it is false, or why it is needed. It may be empty.
+	Advice string `json:"advice,omitempty"`
+	// Sentences state it where no label says that it is a condition.
+	Sentences string `json:"-"`
+}
+
+// Assumed returns a condition that is no caveat. clause completes "SAFE assumes that".
+func Assumed(clause, advice string) Condition {
+	return Assumption("", clause, advice).AsCondition()
+}
+
+// String returns the text with its advice.
+func (c Condition) String() string {
+	if c.Advice == "" {
+		return c.Text
+	}
+	return c.Text + ". " + c.Advice
+}
+
+// IsCondition reports whether a kind of caveat states a [Condition], and not a gap in the check.
+func (k CaveatKind) IsCondition() bool {
+	return k == CaveatAssumed || k == CaveatPrecondition || k == CaveatRestricted || k == CaveatConfig
+}
+
+// AsCondition returns a caveat whose kind [CaveatKind.IsCondition] as a condition.
+func (c Caveat) AsCondition() Condition {
+	brief := cmp.Or(c.Brief, c.Text)
+	condition := Condition{Kind: c.Kind, Sentences: c.Text}
+	condition.Text = strings.TrimSuffix(cmp.Or(c.Condition, c.Problem, brief), ".")
+	if advice, hasAdvice := strings.CutPrefix(brief, condition.Text+". "); hasAdvice {
+		condition.Advice = advice
+	}
+	return condition
+}
+
+// Conditions returns all that a SAFE rests on, each once. For an UNSAFE that loses no data, they are the
+// conditions of that. Every format takes them from here.
+func (r *Report) Conditions() []Condition { return r.conditionsWith(r.CaveatList) }
+
+// Conditions is [Report.Conditions] with the caveats of a suite's check or a table's cell. It returns nil
+// unless the check has a result that is SAFE, or one that keeps its data safe.
+func (c *Compared) Conditions() []Condition {
+	if c.Report == nil || !c.Report.claimsSafety() {
+		return nil
+	}
+	return c.Report.conditionsWith(c.Caveats)
+}
+
+// claimsSafety reports whether a result is SAFE, or has only harms that leave the data safe.
+func (r *Report) claimsSafety() bool {
+	if r.Result.Verdict != checker.Unsafe {
+		return r.Result.Verdict == checker.Safe
+	}
+	aboutData := slices.DeleteFunc(slices.Clone(r.Result.Properties), func(p checker.PropertyResult) bool { return !words.LosesData(p.Name) })
+	isOpen := func(p checker.PropertyResult) bool { return p.Decision != checker.Holds }
+	return len(aboutData) > 0 && !slices.ContainsFunc(aboutData, isOpen)
+}
+
+func (r *Report) conditionsWith(caveats CaveatList) (all []Condition) {
+	add := func(condition Condition) {
+		if !slices.ContainsFunc(all, func(known Condition) bool { return known.Text == condition.Text }) {
+			all = append(all, condition)
+		}
+	}
+	for _, caveat := range caveats {
+		if caveat.Kind.IsCondition() {
+			add(caveat.AsCondition())
+		}
+	}
+	for _, condition := range r.OtherConditions {
+		add(condition)
+	}
+	if r.GoModel { // nothing else states its bounds
+		for _, clause := range r.Assumptions {
+			add(Assumed(clause, ""))
+		}
+	}
+	return all
+}
