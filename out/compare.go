@@ -4,7 +4,6 @@ import (
 	"io"
 
 	"lockcheck/checker/report"
-	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/github"
 	"lockcheck/out/internal/html"
 	"lockcheck/out/internal/jsonout"
@@ -77,9 +76,9 @@ func MatrixText(w io.Writer, m *report.Matrix, opt TextOptions) error {
 }
 
 // BriefShowsRepair reports whether a brief [MatrixText] can show the Advice of one of m's rows.
-func BriefShowsRepair(m *report.Matrix, row *report.MatrixRow) bool {
-	return describe.BriefShowsRepair(m, row)
-}
+//
+// Deprecated: every form of a table with every fault shows it.
+func BriefShowsRepair(m *report.Matrix, _ *report.MatrixRow) bool { return m.Selected && m.EveryFault }
 
 // MatrixMarkdown writes a matrix as a Markdown table.
 func MatrixMarkdown(w io.Writer, m *report.Matrix) error { return markdown.Matrix(w, m) }

@@ -77,11 +77,10 @@ func hasAll(params, wanted map[string]string) bool {
 	return true
 }
 
-// A Contrast says why a lock fails, where its cell alone would compare unfairly with another lock's.
+// A Contrast says what some faults need in order to lose data, where a bare UNSAFE would be unfair to the lock.
 type Contrast struct {
-	Faults []string `yaml:"faults"` // one of these kinds breaks the lock
-	// Beside, if set, limits it to tables in which this entry is SAFE under that fault. Text then
-	// replaces that entry's caveat about the fault.
-	Beside string `yaml:"beside"`
-	Text   string `yaml:"text"` // a sentence, in which {lock} stands for the entry's name
+	Faults []string `yaml:"faults"` // the check has no other kinds
+	// Deprecated: it is never set, because no statement about a lock depends on another one.
+	Beside string `yaml:"-"`
+	Text   string `yaml:"only-if"` // a clause
 }

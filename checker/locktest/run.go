@@ -6,7 +6,6 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/matrix"
-	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 )
 
@@ -31,8 +30,7 @@ func runTable(ctx context.Context, req matrix.Request, baselineFile string) (*Ta
 	}
 
 	// Repairs and other jobs are flags, which a table with a Go model does not take.
-	showsRepair := func(*report.MatrixRow) bool { return false }
-	if err := table.AddAdvice(ctx, b, showsRepair); err != nil {
+	if err := table.AddAdvice(ctx, b); err != nil {
 		return nil, err
 	}
 	for i := range table.Rows {

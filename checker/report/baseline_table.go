@@ -17,20 +17,25 @@ import (
 type CellID struct{ Protocol, Faults string }
 
 // These parts of a check's name belong to the file format of a baseline.
-const faultsFlag, slowWorkSuffix = " --faults ", " with slow work"
+const faultsFlag, jobSeparator = " --faults ", " with "
+
+// otherJobs are the cells that vary the job, and not the faults.
+var otherJobs = []string{SlowWork, ReadingWork}
 
 // CheckName returns the name under which a baseline stores one of the row's cells.
 func (r *MatrixRow) CheckName(faults string) string {
-	if faults == SlowWork {
-		return r.Name() + slowWorkSuffix
+	if slices.Contains(otherJobs, faults) {
+		return r.Name() + jobSeparator + faults
 	}
 	return r.Name() + faultsFlag + faults
 }
 
 // SplitCheckName parses a [MatrixRow.CheckName] from a baseline.
 func SplitCheckName(name string) (protocol, faults string) {
-	if protocol, ok := strings.CutSuffix(name, slowWorkSuffix); ok {
-		return protocol, SlowWork
+	for _, job := range otherJobs {
+		if protocol, ok := strings.CutSuffix(name, jobSeparator+job); ok {
+			return protocol, job
+		}
 	}
 	i := strings.LastIndex(name, faultsFlag)
 	if i < 0 {
@@ -46,8 +51,13 @@ func (c BaselineCheck) id() CellID {
 }
 
 // HasSlowWork reports whether the baseline has the row [SlowWork], which older releases left out.
-func (b *Baseline) HasSlowWork() bool {
-	return slices.ContainsFunc(b.Checks, func(c BaselineCheck) bool { return c.id().Faults == SlowWork })
+func (b *Baseline) HasSlowWork() bool { return b.hasRow(SlowWork) }
+
+// HasReadingWork is the same for [ReadingWork].
+func (b *Baseline) HasReadingWork() bool { return b.hasRow(ReadingWork) }
+
+func (b *Baseline) hasRow(faults string) bool {
+	return slices.ContainsFunc(b.Checks, func(c BaselineCheck) bool { return c.id().Faults == faults })
 }
 
 // cellsFor returns the stored cells, by the ids that they have in today's table. A model's path

@@ -243,3 +243,13 @@ func (c *Comparison) Tally() Tally {
 	}
 	return t
 }
+
+// Expecting returns the number of checks of which something is expected.
+func (c *Comparison) Expecting() (count int) {
+	for _, check := range c.Checks {
+		if check.Wanted.expectsSomething() {
+			count++
+		}
+	}
+	return count
+}

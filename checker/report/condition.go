@@ -20,6 +20,8 @@ type Condition struct {
 	Advice string `json:"advice,omitempty"`
 	// Sentences state it where no label says that it is a condition.
 	Sentences string `json:"-"`
+	// IsClause says that Text can follow "if".
+	IsClause bool `json:"-"`
 }
 
 // Assumed returns a condition that is no caveat. clause completes "SAFE assumes that".
@@ -43,7 +45,7 @@ func (k CaveatKind) IsCondition() bool {
 // AsCondition returns a caveat whose kind [CaveatKind.IsCondition] as a condition.
 func (c Caveat) AsCondition() Condition {
 	brief := cmp.Or(c.Brief, c.Text)
-	condition := Condition{Kind: c.Kind, Sentences: c.Text}
+	condition := Condition{Kind: c.Kind, Sentences: c.Text, IsClause: c.Condition != ""}
 	condition.Text = strings.TrimSuffix(cmp.Or(c.Condition, c.Problem, brief), ".")
 	if advice, hasAdvice := strings.CutPrefix(brief, condition.Text+". "); hasAdvice {
 		condition.Advice = advice
@@ -53,7 +55,7 @@ func (c Caveat) AsCondition() Condition {
 
 // Conditions returns all that a SAFE rests on, each once. For an UNSAFE that loses no data, they are the
 // conditions of that. Every format takes them from here.
-func (r *Report) Conditions() []Condition { return r.conditionsWith(r.CaveatList) }
+func (r *Report) Conditions() []Condition { return r.ConditionsWith(r.CaveatList) }
 
 // Conditions is [Report.Conditions] with the caveats of a suite's check or a table's cell. It returns nil
 // unless the check has a result that is SAFE, or one that keeps its data safe.
@@ -61,7 +63,7 @@ func (c *Compared) Conditions() []Condition {
 	if c.Report == nil || !c.Report.claimsSafety() {
 		return nil
 	}
-	return c.Report.conditionsWith(c.Caveats)
+	return c.Report.ConditionsWith(c.Caveats)
 }
 
 // claimsSafety reports whether a result is SAFE, or has only harms that leave the data safe.
@@ -74,7 +76,8 @@ func (r *Report) claimsSafety() bool {
 	return len(aboutData) > 0 && !slices.ContainsFunc(aboutData, isOpen)
 }
 
-func (r *Report) conditionsWith(caveats CaveatList) (all []Condition) {
+// ConditionsWith is [Report.Conditions] with other caveats, whatever the verdict.
+func (r *Report) ConditionsWith(caveats CaveatList) (all []Condition) {
 	add := func(condition Condition) {
 		if !slices.ContainsFunc(all, func(known Condition) bool { return known.Text == condition.Text }) {
 			all = append(all, condition)

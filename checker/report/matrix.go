@@ -25,6 +25,8 @@ type Matrix struct {
 	// CheckedWith has a phrase, such as "2 clients", for each of the Notes that states a size or a
 	// setting. People get these in one sentence.
 	CheckedWith map[string]TableSetting
+	// Restated lists those of the Notes that only repeat the conditions of the cells.
+	Restated []string
 }
 
 // A TableSetting is a size or a flag that a table was checked with.
@@ -33,7 +35,9 @@ type TableSetting struct {
 	Partly bool   // it applies only to some protocols, as Text says
 }
 
-// A Contrast explains UNSAFE cells that would make a protocol look worse than the others.
+// A Contrast explained UNSAFE cells that would make a protocol look worse than the others.
+//
+// Deprecated: no table has one. See [Report.OnlyIf].
 type Contrast struct {
 	Text string // a sentence, in which {lock} stands for the protocol's name
 	// Covers is the text of another protocol's caveat that Text states too, or empty.
@@ -61,8 +65,10 @@ type MatrixRow struct {
 	AddsFeatures []ChangedSetting
 	// Ambiguity is as in [Report].
 	Ambiguity string
-	// Contrasts are only for people.
+	// Deprecated: it is never set. See [Report.OnlyIf].
 	Contrasts []Contrast
+	// Configured says that some settings come from the user's files.
+	Configured bool
 
 	// Workload and Writes describe the job as those flags do. Workload is empty if it is unknown.
 	Workload, Writes string
@@ -82,6 +88,9 @@ type MatrixRow struct {
 	// SlowWork is a check without faults in which the work outlasts the lease, or nil.
 	// Its Faults are [SlowWork].
 	SlowWork *MatrixCell
+	// ReadingWork is a check of a job that reads first, which a baseline watches, or nil.
+	// Its Faults are [ReadingWork].
+	ReadingWork *MatrixCell
 	// Reading is what single faults do to a job that reads and then writes, or nil. It is only for people.
 	Reading *ReadingJob
 	// Advice has the repairs that a check of the protocol gives, or is nil. It is for people too.
@@ -107,7 +116,8 @@ type MatrixCell struct {
 	Upheld    string           // for a baseline: the properties of a user's model that hold, one on each line
 	Broken    string           // for a baseline: the most severe property that it upholds and the cell violates
 
-	Contrasted bool // a [Contrast] states the condition of its verdict
+	// Deprecated: it is never set. See [Report.OnlyIf].
+	Contrasted bool
 
 	Check *Compared // has the counterexample of Property; it may be nil
 }
@@ -129,13 +139,22 @@ func (c *MatrixCell) HarmLabel() string {
 // SlowWork stands in place of the faults of [MatrixRow.SlowWork].
 const SlowWork = "slow work"
 
-// AllCells returns the row's Cells, and then SlowWork if it has that.
+// ReadingWork stands in place of the faults of [MatrixRow.ReadingWork].
+const ReadingWork = "a job that reads"
+
+// IsUsers reports whether the row is about the user's own model or settings.
+func (r *MatrixRow) IsUsers() bool { return r.Backend == "" || r.Configured }
+
+// AllCells returns the row's Cells, and then SlowWork and ReadingWork if it has those.
 func (r *MatrixRow) AllCells() (all []*MatrixCell) {
 	for i := range r.Cells {
 		all = append(all, &r.Cells[i])
 	}
 	if r.SlowWork != nil {
 		all = append(all, r.SlowWork)
+	}
+	if r.ReadingWork != nil {
+		all = append(all, r.ReadingWork)
 	}
 	return all
 }
@@ -151,8 +170,11 @@ func (r *MatrixRow) Name() string {
 // Cell returns the cell for a set of faults, or nil if the protocol does not
 // model them.
 func (r *MatrixRow) Cell(faults string) *MatrixCell {
-	if faults == SlowWork {
+	switch faults {
+	case SlowWork:
 		return r.SlowWork
+	case ReadingWork:
+		return r.ReadingWork
 	}
 	i := slices.IndexFunc(r.Cells, func(c MatrixCell) bool { return c.Faults == faults })
 	if i < 0 {

@@ -73,6 +73,8 @@ type Report struct {
 	CaveatList CaveatList
 	// OtherConditions are those of [Report.Conditions] that are no caveats.
 	OtherConditions []Condition
+	// OnlyIf is a clause without which the faults of an UNSAFE cannot cause it, or is empty.
+	OnlyIf string
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two
 	// clients ever compete for the lock". It is empty for a meaningful verdict.
 	Vacuous string

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/specs"
 )
 
@@ -49,6 +50,30 @@ func (b reportBuilder) build(ctx context.Context) {
 	}
 	b.noteRemark()
 	b.notePrevention()
+	r.OnlyIf = b.onlyIf()
+}
+
+// onlyIf returns what the catalogue says that the check's faults need in order to lose data, or "".
+func (b reportBuilder) onlyIf() string {
+	r := b.report
+	violation := r.Violation()
+	losesData := violation != nil && words.LosesData(violation.Name)
+	if !b.Library || !losesData || len(r.Config.Faults) == 0 || slices.ContainsFunc(r.Config.Changed.Params, b.changesDesign) {
+		return ""
+	}
+	for _, declared := range b.Entry.Contrasts {
+		isOther := func(f report.Fault) bool { return !slices.Contains(declared.Faults, f.Kind) }
+		if !slices.ContainsFunc(r.Config.Faults, isOther) {
+			return declared.Text
+		}
+	}
+	return ""
+}
+
+// changesDesign reports whether a parameter may make the lock fail for another reason.
+func (b reportBuilder) changesDesign(changed report.ChangedSetting) bool {
+	isSizeOrJob := slices.Contains([]string{"clients", "workload", "writes", "reads"}, changed.Flag)
+	return !isSizeOrJob && changed != b.report.Config.Fencing
 }
 
 func (b reportBuilder) note(notes ...string) { b.report.Notes = append(b.report.Notes, notes...) }

@@ -12,7 +12,7 @@ not-applicable:
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 contrasts: &session-expires
-  - {faults: [partition, restart, failover], text: "A partition, restart or failover breaks {lock} only if the session expires."}
+  - {faults: [loss, partition, restart, failover], only-if: the fault lasts until the session expires}
 conditions:
   - {faults: [restart, failover], assumes: the cluster keeps its data}
 verdict: unsafe

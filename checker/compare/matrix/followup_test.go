@@ -9,7 +9,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
-	"lockcheck/out"
 )
 
 // conclude returns the row of one protocol, with all that its conclusion rests on.
@@ -17,26 +16,23 @@ func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
 	t.Helper()
 	table := decide(t, Request{Protocols: []string{name}, Request: req})
 	b := batch.New(&table.Suite, batch.Options{})
-	if err := table.AddAdvice(t.Context(), b, func(*report.MatrixRow) bool { return true }); err != nil {
+	if err := table.AddAdvice(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
 	return &table.Rows[0]
 }
 
-func TestBriefTableSearchesOnlyForRepairsThatItShows(t *testing.T) {
+func TestTableSearchesForARepairWhereAPauseBreaksTheLock(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	for other, want := range map[string]bool{"zkqueue-fencing": false, "ttl-fencing": true} {
-		table := decide(t, Request{Protocols: []string{"ttl", other}})
-		shows := func(row *report.MatrixRow) bool { return out.BriefShowsRepair(&table.Matrix, row) }
-		if err := table.AddAdvice(t.Context(), batch.New(&table.Suite, batch.Options{}), shows); err != nil {
-			t.Fatal(err)
-		}
-		if got := table.Rows[0].Advice != nil; got != want || table.Rows[1].Reading == nil {
-			t.Errorf("beside %s: ttl has a repair: %t, want %t; reading job: %v", other, got, want, table.Rows[1].Reading)
-		}
-		if table.Rows[0].Reading != nil {
-			t.Errorf("beside %s: a job that reads was tried for ttl, which a pause breaks anyway", other)
-		}
+	table := decide(t, Request{Protocols: []string{"ttl", "zkqueue-fencing"}})
+	if err := table.AddAdvice(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {
+		t.Fatal(err)
+	}
+	if table.Rows[0].Advice == nil || table.Rows[1].Reading == nil {
+		t.Errorf("repair of ttl: %v; reading job of zkqueue-fencing: %v", table.Rows[0].Advice, table.Rows[1].Reading)
+	}
+	if table.Rows[0].Reading != nil {
+		t.Error("a job that reads was tried for ttl, which a pause breaks anyway")
 	}
 }
 
@@ -87,7 +83,7 @@ func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {
 	if err := table.Run(t.Context(), b, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
-	if err := table.AddAdvice(t.Context(), b, func(*report.MatrixRow) bool { return true }); err != nil {
+	if err := table.AddAdvice(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
 	if got, want := table.Rows[0].Advice, conclude(t, "ttl", verify.Request{}).Advice; got.Fix == nil || !reflect.DeepEqual(got, want) {

@@ -49,7 +49,7 @@ func (t *Table) gate(comparison *report.Comparison) {
 	var failures []string
 	unexpected := comparison.Tally().Differ
 	if unexpected > 0 {
-		note := fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", t.req.Expect, unexpected, len(comparison.Checks))
+		note := fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", t.req.Expect, unexpected, comparison.Expecting())
 		failures = append(failures, note)
 	}
 

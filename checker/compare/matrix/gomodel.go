@@ -65,7 +65,9 @@ func (t *Table) addGoRow(target *column) {
 	r := &row{column: target, MatrixRow: &report.MatrixRow{Family: m.name, Protocol: m.name, GoModel: true}}
 	t.addCells(r, nil, t.faults.of(target.FaultKinds()), nil)
 	t.rows = append(t.rows, r)
-	t.Notes = append(t.Notes, m.name+" assumes: "+strings.Join(m.outline.Assumptions, "; ")+".")
+	bounds := m.name + " assumes: " + strings.Join(m.outline.Assumptions, "; ") + "."
+	t.Notes = append(t.Notes, bounds)
+	t.Restated = append(t.Restated, bounds)
 }
 
 // goCell returns the cell of a Go model under one set of faults.

@@ -216,6 +216,7 @@ func (t *Table) addRow(target *column, guard string) error {
 	}
 	r := &row{column: target, MatrixRow: &report.MatrixRow{Family: strings.TrimSuffix(target.File, path.Ext(target.File)), Protocol: target.Name, Guard: guard}}
 	r.AddsFencing = target.addsFencing
+	r.Configured = len(target.resolved.Sources) > 0
 	if target.Entry != nil {
 		r.Backend = target.Entry.Backend
 	}
@@ -339,32 +340,10 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		r.SlowWork = &report.MatrixCell{}
 		add(c, r.SlowWork, report.SlowWork)
 	}
-}
-
-// slowWork returns a cell without faults whose work takes up to twice the lease, or nil.
-func (t *Table) slowWork(target *column, params map[string]string) *cell {
-	if target.goModel != nil {
-		return nil
+	if c := t.readingWork(r, params, sets); c != nil {
+		r.ReadingWork = &report.MatrixCell{}
+		add(c, r.ReadingWork, report.ReadingWork)
 	}
-	work, lease := target.workFlag(), target.FlagOf("lease")
-	if !t.Selected || !t.EveryFault || t.req.Timed || work == "" || lease == "" || params[work]+params["job-time"] != "" {
-		return nil
-	}
-	c := t.cell(target, maps.Clone(params), "none")
-	c.request.Request.Timed, c.request.Request.Params[work] = true, "2*"+lease
-	if _, err := t.plan(target, c); err != nil { // the model refuses such work
-		return nil
-	}
-	if b := t.req.Stored; b != nil && !b.HasSlowWork() {
-		const note = "The baseline has no row for slow work; --update-baseline adds it."
-		if !slices.Contains(t.Notes, note) {
-			t.Notes = append(t.Notes, note)
-		}
-		if t.req.Expect == "" { // nothing would gate the cell
-			return nil
-		}
-	}
-	return c
 }
 
 // declaredTimed reports whether a protocol is timed in a table that is not.

@@ -53,7 +53,7 @@ var faults = []Fault{
 		Keywords: []string{"suspend", "vm", "vm-suspend", "live-migration", "hibernate"}},
 	{Kind: "crash", Label: "client dies", Group: "client", Noun: "client crash", Plural: "client crashes", What: "the client dies without releasing the lock",
 		Keywords: []string{"kill", "sigkill", "oom", "oomkill", "die"}},
-	{Kind: "renewal-stops", Group: "client",
+	{Kind: "renewal-stops", Label: "no renewal", Group: "client",
 		Noun: "stopped renewal", Plural: "stopped renewals", What: "renewals stop while the work continues",
 		Keywords: []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}},
 	{Kind: "delay", Label: "late message", Group: "network", Rank: 5,

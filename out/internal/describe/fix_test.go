@@ -23,7 +23,7 @@ func TestFixSaysWhatToDo(t *testing.T) {
 		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},
 		{report.Fix{Title: "undo --release blind", After: "storage checks the token"}, "Make sure that storage checks the token. Undo --release blind."},
 	} {
-		if got := fixText(&c.fix, false, true); got != c.want {
+		if got := fixText(&c.fix, false); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

@@ -31,11 +31,14 @@ func MatrixFaults(rows []report.MatrixRow) []string {
 	return all
 }
 
-// RowHeadings is [MatrixFaults] with the row for slow work, if the table has one.
+// RowHeadings is [MatrixFaults] with the rows for other jobs, if the table has those.
 func RowHeadings(m *report.Matrix) []string {
 	all := MatrixFaults(m.Rows)
 	if slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return row.SlowWork != nil }) {
-		return slices.Insert(all, min(1, len(all)), report.SlowWork)
+		all = slices.Insert(all, min(1, len(all)), report.SlowWork)
+	}
+	if slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return row.ReadingWork != nil }) {
+		all = append(all, report.ReadingWork)
 	}
 	return all
 }
@@ -59,7 +62,7 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 	case c.Qualifier.Mark != "":
 		return string(c.Qualifier.Mark) + "*"
 	case m.Selected:
-		return cmp.Or(strings.ToUpper(c.Verdict), "not checked")
+		return cmp.Or(strings.ToUpper(c.Verdict), notChecked)
 	}
 	return map[string]string{"safe": "ok", "unsafe": strconv.Itoa(c.Steps), "incomplete": "?", "": "."}[c.Verdict]
 }
@@ -95,7 +98,7 @@ type GridRow struct {
 
 // GridOf lays out a matrix. A few selected protocols are the columns, and the
 // library's many protocols are the rows.
-func GridOf(m *report.Matrix, brief bool) Grid {
+func GridOf(m *report.Matrix) Grid {
 	byProtocol, byFault := Grid{Corner: "protocol", Columns: RowHeadings(m)}, Grid{Corner: "faults", Details: map[int][]string{}}
 	for _, faults := range byProtocol.Columns {
 		byFault.Rows = append(byFault.Rows, GridRow{Heading: faults})
@@ -112,7 +115,7 @@ func GridOf(m *report.Matrix, brief bool) Grid {
 		byProtocol.Rows, byFault.Columns = append(byProtocol.Rows, row), append(byFault.Columns, row.Heading)
 	}
 	if Grouped(m) {
-		byFault.Rows = grouped(byFault.Rows, brief)
+		byFault.Rows = grouped(byFault.Rows)
 	}
 	if m.Selected {
 		return byFault

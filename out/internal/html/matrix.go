@@ -52,9 +52,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	gate := finding.GateOf(m)
 	traces, ids := cellTraces(m)
 	data := map[string]any{
-		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Job": describe.Job(m), "Arguments": describe.CellArguments,
-		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell, "Conclusion": describe.Conclusion(m),
-		"Matrix": m, "Grid": describe.GridOf(m, false), "Advice": describe.Assessments(m, false), "Notes": describe.MatrixNotes(m, false), "Cell": describe.Cell,
+		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Arguments": describe.CellArguments,
+		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell,
+		"Matrix": m, "Table": describe.TableOf(m),
 	}
 	if gate != nil && gate.Failures != nil && gate.Failures[0].Example.Property != nil {
 		f := gate.Failures[0].Example.Unabridged()

@@ -2,6 +2,7 @@ package html
 
 import (
 	"encoding/json"
+	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
@@ -135,7 +136,7 @@ func (d *view) addLanes(s *scene.Scene) {
 func stepOf(s *scene.Scene, i int, times []string) viewStep {
 	step, clean := &s.Steps[i], prose.Printable
 	v := viewStep{
-		Number: s.Offset + step.Index, Name: clean(scene.Signature(step.Rule, step.Args)), Say: clean(scene.Narration(step.Step)),
+		Number: s.Offset + step.Index, Name: clean(scene.Signature(step.Rule, step.Args)), Say: clean(strings.TrimSpace(scene.Narration(step.Step) + step.Aside())),
 		Where: s.Heading(s.Parties[step.Lane]), Lane: step.Lane, Token: step.Token,
 		Fault: step.Fault, Cause: step.Cause, Last: step.Final && violates(s), Changes: [][3]string{},
 	}

@@ -1,6 +1,7 @@
 package markdown
 
 import (
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -18,10 +19,11 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	if gate != nil {
 		writeGate(&b, gate)
 	}
-	if text := describe.Conclusion(m); text != "" {
-		b.WriteString("**" + Escape(text) + "**\n\n")
+	table := describe.TableOf(m)
+	if table.Headline != "" {
+		b.WriteString("**" + Escape(table.Headline) + "**\n\n")
 	}
-	grid := describe.GridOf(m, false)
+	grid := table.Grid
 	header, align := []string{grid.Corner}, "---:|"
 	grouped := describe.Grouped(m)
 	if m.Selected {
@@ -46,7 +48,7 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 			cells = append(cells, Escape(row.Meaning()))
 		}
 		for _, c := range row.Cells {
-			text := strings.ReplaceAll(describe.Cell(m, c), "*", `\*`)
+			text := strings.ReplaceAll(table.Word(row, c), "*", `\*`)
 			namesHarm := c != nil && (describe.Lesser(c) || describe.HarmOpen(c))
 			if namesHarm { // it may be the name of a user's property
 				text = Escape(describe.Cell(m, c))
@@ -56,6 +58,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 				if m.Selected && !grouped {
 					text += " " + Escape(c.Property)
 				}
+			}
+			if notes := table.NotesOf(c); notes != "" {
+				text += " <sup>" + notes + "</sup>"
 			}
 			if c != nil {
 				text = finding.LevelOfCell(c).Marked(text)
@@ -67,24 +72,46 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		}
 		b.WriteString(tableRow(cells))
 	}
-	if job := describe.Job(m); job != "" {
-		b.WriteString("\n" + Escape(job) + "\n")
-	}
-	for _, text := range describe.Assessments(m, false) {
-		b.WriteString("\n" + Escape(text) + "\n")
-	}
-	folded := grouped && m.Stopped == "" // a stopped run must not be folded away
-	if folded {
-		b.WriteString("\n<details><summary>What the cells mean, and what each SAFE assumes</summary>\n")
-	}
-	for _, note := range describe.MatrixNotes(m, false) {
-		b.WriteString("\n" + Escape(note) + "\n")
-	}
-	if folded {
-		b.WriteString("\n</details>\n")
-	}
+	writeSmallPrint(&b, table, m.Selected)
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// writeSmallPrint writes what follows the cells. If the table has facts, its details are folded away.
+func writeSmallPrint(b *strings.Builder, table *describe.Table, hasFacts bool) {
+	if table.Legend != nil {
+		b.WriteString("\n")
+	}
+	for _, term := range table.Legend {
+		b.WriteString("- " + Code(term.Word) + ": " + Escape(term.Meaning) + "\n")
+	}
+	if table.Notes != nil {
+		b.WriteString("\n**Notes**\n\n")
+	}
+	for i, note := range table.Notes {
+		fmt.Fprintf(b, "%d. %s\n", i+1, Escape(note))
+	}
+	for _, fact := range table.Facts {
+		b.WriteString("\n**" + fact.Label + "**\n\n")
+		for _, text := range fact.Texts {
+			if fact.IsCommand() {
+				b.WriteString("- " + Code(text) + "\n")
+			} else {
+				b.WriteString("- " + Escape(text) + "\n")
+			}
+		}
+	}
+
+	isFolded := hasFacts && table.Details != nil
+	if isFolded {
+		b.WriteString("\n<details><summary>Details</summary>\n")
+	}
+	for _, text := range table.Details {
+		b.WriteString("\n" + Escape(text) + "\n")
+	}
+	if isFolded {
+		b.WriteString("\n</details>\n")
+	}
 }
 
 // writeGate lists the failures, and then a counterexample for each of the first protocols.
