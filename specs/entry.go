@@ -203,6 +203,8 @@ type Assumption struct {
 	Unless map[string]string `yaml:"unless"` // parameters that drop the assumption, if any do
 	// Untimed marks an assumption about timing, which a timed check replaces by durations.
 	Untimed bool `yaml:"untimed"`
+	// IsRestriction marks one that says the same as the entry's Restriction, so that a result has only one of them.
+	IsRestriction bool `yaml:"is-restriction"`
 }
 
 // Applies reports whether a check with these parameters makes the assumption.

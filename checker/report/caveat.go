@@ -40,6 +40,7 @@ const (
 	AboutNoWrite                            // storage never accepts a write
 	AboutTableFaults                        // the model lacks some faults of its table
 	AboutTableSetting                       // a setting of the table does not apply to the model
+	AboutRestriction                        // an assumption that says in other words what the [CaveatRestricted] of its lock does
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

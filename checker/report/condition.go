@@ -53,6 +53,11 @@ func (c Caveat) AsCondition() Condition {
 	return condition
 }
 
+// Restates reports whether a caveat only repeats the restriction in a list.
+func (l CaveatList) Restates(c Caveat) bool {
+	return c.About == AboutRestriction && len(l.Of(CaveatRestricted)) > 0
+}
+
 // Conditions returns all that a SAFE rests on, each once. For an UNSAFE that loses no data, they are the
 // conditions of that. Every format takes them from here.
 func (r *Report) Conditions() []Condition { return r.ConditionsWith(r.CaveatList) }
@@ -84,7 +89,7 @@ func (r *Report) ConditionsWith(caveats CaveatList) (all []Condition) {
 		}
 	}
 	for _, caveat := range caveats {
-		if caveat.Kind.IsCondition() {
+		if caveat.Kind.IsCondition() && !caveats.Restates(caveat) {
 			add(caveat.AsCondition())
 		}
 	}

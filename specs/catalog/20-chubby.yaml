@@ -88,7 +88,7 @@ restriction: the lock-delay outlasts every pause
 caveats:
   - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: safe
-assumes: {that: the lock-delay outlasts every pause and delay, untimed: true}
+assumes: {that: the lock-delay outlasts every delayed message, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {new-master: knows}, title: a new master keeps the lock-delay}
@@ -109,7 +109,7 @@ restriction: the lock-delay outlasts every message
 caveats:
   - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: safe
-assumes: {that: the lock-delay outlasts every delayed message, untimed: true}
+assumes: {that: the lock-delay outlasts every delayed message, untimed: true, is-restriction: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {lock-delay: hold}, title: the lock-delay outlasts the old holder's work}

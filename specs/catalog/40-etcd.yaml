@@ -105,7 +105,7 @@ sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 not-modelled: [duplicate]
 restriction: faults never hit a holder
 verdict: safe
-assumes: {that: faults hit only waiting clients, unless: {hits: anyone}}
+assumes: {that: faults hit only waiting clients, unless: {hits: anyone}, is-restriction: true}
 weakened:
   - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-stale-write, no-false-start]}
   - {params: {hits: anyone}, title: faults hit holders too, violated: [no-stale-write]}

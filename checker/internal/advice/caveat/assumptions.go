@@ -145,16 +145,23 @@ func (c check) mainAssumption() report.CaveatList {
 	}
 
 	replacedByDurations := assumes.Untimed && c.Asked.Timed
-	switch {
-	case replacedByDurations || !assumes.Applies(c.Settings.Params):
+	if replacedByDurations || !assumes.Applies(c.Settings.Params) {
 		return nil
-	case len(assumes.Unless) > 0:
-		howToDrop := "To drop this assumption, use " + phrase.Flags(assumes.Unless) + "."
-		return report.CaveatList{report.Assumption(report.CaveatAssumed, assumes.That, howToDrop)}
-	case assumes.Untimed:
-		return report.CaveatList{report.Assumption(report.CaveatAssumed, assumes.That, "")}
 	}
-	return report.CaveatList{report.Assumption(report.CaveatPrecondition, assumes.That, "")}
+
+	noun, topic := "this assumption", report.Topic(0)
+	if assumes.IsRestriction {
+		noun, topic = "the restriction", report.AboutRestriction
+	}
+	caveat := report.Assumption(report.CaveatPrecondition, assumes.That, "")
+	if len(assumes.Unless) > 0 {
+		howToDrop := "To drop " + noun + ", use " + phrase.Flags(assumes.Unless) + "."
+		caveat = report.Assumption(report.CaveatAssumed, assumes.That, howToDrop)
+	} else if assumes.Untimed {
+		caveat.Kind = report.CaveatAssumed
+	}
+	caveat.About = topic
+	return report.CaveatList{caveat}
 }
 
 // defaultDurations lists the durations of a timed check that come neither from the user
