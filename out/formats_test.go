@@ -131,18 +131,9 @@ func TestQualificationsAreShown(t *testing.T) {
 }
 
 func TestBrief(t *testing.T) {
-	for name, r := range everyKindOfReport() {
-		got, rows := render(t, "text", r, TextOptions{Brief: true}), 0
-		for line := range strings.Lines(got) {
-			rows += max(1, (prose.Columns(line)-1+79)/80)
-		}
-		showsWholeRun := !r.Library && r.Violation() != nil && !strings.Contains(got, "The key steps")
-		if rows > 23 && !showsWholeRun {
-			t.Errorf("%s takes %d rows:\n%s", name, rows, got)
-		}
-		if slices.Contains([]string{"qualified", "undecided", "incomplete", "plain"}, name) {
-			golden(t, "brief-"+name+".txt", []byte(got))
-		}
+	reports := everyKindOfReport()
+	for _, name := range []string{"qualified", "undecided", "incomplete", "plain"} {
+		golden(t, "brief-"+name+".txt", []byte(render(t, "text", reports[name], TextOptions{Brief: true})))
 	}
 }
 

@@ -75,7 +75,7 @@ func TestCompareMixesLanguages(t *testing.T) {
 
 	t.Log(texts[0])
 	wantParts(t, texts[0], "fenced,,pause,unsafe,3,mutual-exclusion,", "ttl,,pause,unsafe,13,no-stale-write,ttl --faults pause",
-		"queue,,pause,unsafe,8,no-stale-write,", "A dash: not", "queue assumes: 3 clients")
+		"queue,,pause,unsafe,8,no-stale-write,", "not modelled, so nothing is known", "if 2 clients make at most 3 attempts")
 	if texts[0] != texts[1] {
 		t.Errorf("three workers give:\n%s", texts[1])
 	}
@@ -273,8 +273,8 @@ func tableText(t *testing.T, locks []locktest.Lock, options ...verify.Option) st
 func TestTableExplainsTheUsersOwnProperties(t *testing.T) {
 	const stuck = `a run can get stuck, with the goal "has-leader" out of reach`
 	text := tableText(t, []locktest.Lock{locktest.Model("bug", leaderless(false)), locktest.Model("fix", leaderless(true))})
-	wantParts(t, text, "(failover) stuck SAFE has-leader", "(all) stuck, quiet SAFE", "stuck: "+stuck,
-		"bug is not usable as it is: "+stuck, "A cell that names a property violates it.")
+	wantParts(t, text, "(failover) stuck SAFE has-leader", "(all) stuck, quiet SAFE", "stuck "+stuck,
+		"bug is not usable as it is: "+stuck, "quiet quiet is violated")
 }
 
 func TestTableMentionsOptionalOnceForSafeGoals(t *testing.T) {

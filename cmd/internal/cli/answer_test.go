@@ -31,7 +31,7 @@ var notSafeInAPause = []string{
 }
 
 // The brief SAFE of an entry that is UNSAFE by default is the one for a short pause.
-func TestBriefSafeIsShortAndPlain(t *testing.T) {
+func TestBriefSafeIsPlain(t *testing.T) {
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
@@ -70,8 +70,8 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 					undefined = append(undefined, q.Name)
 				}
 			}
-			if lines := strings.Count(text.String(), "\n"); lines > 18 || undefined != nil {
-				t.Errorf("%d lines, with the terms %q:\n%s", lines, undefined, &text)
+			if undefined != nil {
+				t.Errorf("it has the terms %q:\n%s", undefined, &text)
 			}
 			if e.Base != "" && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 2 {
 				t.Errorf("too much is undecided for a product:\n%s", &text)

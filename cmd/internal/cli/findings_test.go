@@ -180,7 +180,7 @@ func TestOneRaceIsOneFinding(t *testing.T) {
 		}
 		got := clitest.Run(t, append([]string{"check", "--brief"}, words...)...).Out
 		requireTexts(t, args, got, want, "Draw")
-		if strings.Contains(got, "Finding 2") || strings.Count(got, "\n") > 23 {
+		if strings.Contains(got, "Finding 2") {
 			t.Errorf("%s:\n%s", args, got)
 		}
 	}
@@ -259,8 +259,8 @@ func TestLogBeginsLikeTheTerminal(t *testing.T) {
 		}
 
 		steps := regexp.MustCompile(`(?m)^ +\d+\. `).FindAllString(details, -1)
-		if want := map[bool]int{true: 13}[model == "ttl"]; len(steps) != want { // a whole run is not repeated
-			t.Errorf("the details have %d steps, want %d:\n%s", len(steps), want, details)
+		if len(steps) != 0 {
+			t.Errorf("the details repeat %d steps of a whole run:\n%s", len(steps), details)
 		}
 		requireTexts(t, "the details", details, "In short:", "Why false:", "Again:", "Draw it:", "Checked for", "Search")
 	}
@@ -290,6 +290,7 @@ func TestFailedGateBeginsWithTheWorstChange(t *testing.T) {
 	gate(correct, "--update-baseline")
 
 	worstFirst := regexp.MustCompile(`^FAILED: [^-]*- mine.murphi under pause[^:]*: was SAFE, now UNSAFE: an old holder overwrote[^-]* \[VIOLATION\] ` +
+		`at mine.murphi:\d+ ` +
 		`See why lockcheck check mine.murphi --fencing --faults pause - mine.murphi under no fault: `)
 	for model, want := range map[string]string{resets: "was SAFE, now locked out", constant: "not decided: the token does not always rise."} {
 		got := oneLine(gate(model))

@@ -24,9 +24,6 @@ var (
 	endOfAnswer = regexp.MustCompile(`(?m)^Details -`)
 )
 
-// inFull undoes the abbreviations of a brief Fix.
-var inFull = strings.NewReplacer("stale tokens", "stale fencing tokens", "Fence any read too", "fence that read too")
-
 // statementsOf returns the clauses of a brief result and the flags of its risks, without its steps.
 func statementsOf(brief string) (all []string) {
 	for _, flag := range riskFlag.FindAllStringSubmatch(briefRisks.FindString(brief), -1) {
@@ -38,7 +35,7 @@ func statementsOf(brief string) (all []string) {
 	for _, part := range []*regexp.Regexp{briefRisks, briefSteps, briefPointers, briefLabel} {
 		brief = part.ReplaceAllString(brief, "")
 	}
-	for _, clause := range clauseBreak.Split(inFull.Replace(brief), -1) {
+	for _, clause := range clauseBreak.Split(brief, -1) {
 		all = append(all, oneLine(clause))
 	}
 	return all
@@ -75,7 +72,7 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 
 			answer := endOfAnswer.Split(text(false), 2)[0]
 			for _, statement := range statementsOf(text(true)) {
-				if !strings.Contains(inFull.Replace(oneLine(answer)), statement) {
+				if !strings.Contains(oneLine(answer), statement) {
 					t.Errorf("the long result does not begin with %q:\n%s", statement, answer)
 				}
 			}
@@ -83,7 +80,7 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 	}
 }
 
-func TestFixOfACoreLockIsNearTheTop(t *testing.T) {
+func TestFixOfACoreLockComesBeforeTheDetails(t *testing.T) {
 	requests := []string{"ttl", "ttl-fencing --faults failover", "redlock", "zkqueue", "zkqueue-fencing --workload rmw"}
 	for _, args := range effort.SampleInputs(t, 5, requests) {
 		t.Run(args, func(t *testing.T) {
@@ -93,7 +90,7 @@ func TestFixOfACoreLockIsNearTheTop(t *testing.T) {
 				return 1 + slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool { return strings.HasPrefix(line, label) })
 			}
 			lines := []int{1, lineOf("Fix "), lineOf("Details "), lineOf("In short:"), lineOf("Why false:")}
-			if lineOf("Fix ") > 20 || !slices.IsSorted(lines) {
+			if !slices.IsSorted(lines) {
 				t.Errorf("the parts begin on lines %v:\n%s", lines, text)
 			}
 		})

@@ -44,7 +44,7 @@ func TestCompareHasEveryCellOfTheCoreLocks(t *testing.T) {
 		t.Fatalf("the manual has %d cells", len(cells))
 	}
 	for _, c := range cells {
-		label := strings.Replace(c.fault, "slow work", "job outlasts the lease", 1)
+		label := strings.Replace(c.fault, "slow work", "job over lease", 1)
 		row := slices.IndexFunc(lines, func(line string) bool {
 			return strings.HasPrefix(line, label) || strings.Contains(line, "("+label+")")
 		})

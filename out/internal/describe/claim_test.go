@@ -17,10 +17,11 @@ func TestOnlyUndecidedDataPropertiesAreSuggested(t *testing.T) {
 		{open, open, "Whether data can be lost is not decided; add --property no-stale-write --property no-lost-update."},
 		{open, holds, "data is not decided; add --property no-stale-write."},
 		{holds, open, "is not decided; add --property no-lost-update."},
-		{holds, holds, "a newer holder's data when nothing fails."},
+		{holds, holds, "a newer holder's data despite client pauses."},
 	} {
 		r := &report.Report{
 			Library:  true,
+			Config:   report.Config{Faults: []report.Fault{{Kind: "pause"}}},
 			Meanings: map[string]report.Meaning{"no-stale-write": {Broken: "a stale write landed"}},
 			Result: &checker.Result{
 				Verdict: checker.Unsafe,

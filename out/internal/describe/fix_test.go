@@ -10,16 +10,15 @@ import (
 )
 
 func TestFixSaysWhatToDo(t *testing.T) {
-	long := strings.Repeat("It is long. ", 20) + "It ends."
 	for _, c := range []struct {
 		fix  report.Fix
 		want string
 	}{
 		{report.Fix{Title: "use the database's clock"}, "Use the database's clock."},
 		{report.Fix{Title: "add fencing tokens", FencesWrites: true, FencesRead: true}, "Let storage reject stale fencing tokens, on reads and writes. The read must record its token, as a write does."},
-		{report.Fix{Title: "add fencing tokens", FencesWrites: true, Token: "Use the czxid."}, "Let storage reject writes with stale tokens. Fence any read too. Use the czxid."},
+		{report.Fix{Title: "add fencing tokens", FencesWrites: true, Token: "Use the czxid."}, "Let storage reject writes with stale fencing tokens. If the job reads first, fence that read too. Use the czxid."},
 		{report.Fix{Title: "storage checks the token and a number", Token: "Use the czxid."}, "Make sure that storage checks the token and a number. Use the czxid."},
-		{report.Fix{Title: "use a token", Token: long}, "Use a token. " + long},
+		{report.Fix{Title: "use a token. Keep it", After: "use a token"}, "Use a token. Keep it."},
 		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},
 		{report.Fix{Title: "undo --release blind", After: "storage checks the token"}, "Make sure that storage checks the token. Undo --release blind."},
 	} {

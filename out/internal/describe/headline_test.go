@@ -36,7 +36,7 @@ func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
 	}{
 		{true, lock("a", "UsU"), lock("b", "ssr"), "Only b keeps data safe under every fault here."},
 		{true, lock("a", "ss?"), lock("b", "sss"), "b keeps data safe under every fault here."},
-		{true, reading, lock("b", "sss"), "a and b keep data safe under every fault here, for a job of one write and no read."},
+		{true, reading, lock("b", "sss"), "a and b keep data safe under every fault here."},
 		{true, lock("a", "UsU"), lock("b", "UUU"), "No lock here is safe under every fault. A client pause breaks each of them."},
 		{true, lock("a", "UsU"), lock("b", "ssU"), "No lock here is safe under every fault. Only b withstands a client pause."},
 		{true, lock("a", "UsU"), untested, "No lock here is safe under every fault. Only b withstands a client pause if the job writes without reading."},

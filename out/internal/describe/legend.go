@@ -17,12 +17,12 @@ const notChecked = "not checked"
 
 // fixedTerms are the words that mean the same for every lock, in the order of a legend.
 var fixedTerms = []Term{
-	{"SAFE", "no order of events does harm in the model, under the conditions below"},
+	{"SAFE", "in the model, no order of events does harm if the conditions hold"},
 	{"SAFE*", "SAFE, but the lock's settings weaken the fault"},
 	{"partial*", "SAFE for those of the row's faults that were tested"},
 	{"untested*", "the fault never occurred, or the model lacks a part of the question"},
 	{"INCOMPLETE", "the search ended before it could decide"},
-	{notChecked, "nothing is known, because no search has run"},
+	{notChecked, "the check has no result, so nothing is known"},
 	{"n/a", "the fault cannot affect this lock"},
 	{"-", "not modelled, so nothing is known"},
 }

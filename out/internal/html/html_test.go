@@ -105,7 +105,7 @@ func TestTableStartsWithItsConclusion(t *testing.T) {
 	if err := html.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}); err != nil {
 		t.Fatal(err)
 	}
-	inOrder(t, b.String(), "<strong>In these checks, a can overwrite data.</strong>", "what happens", "<code>pause</code></th><td>the client stalls", "✗", "SAFE holds within")
+	inOrder(t, b.String(), "<strong>In these checks, a can overwrite data.</strong>", "what happens", "<code>pause</code></th><td>the client stalls", "✗", "<dt>UNSAFE</dt><dd>an old holder")
 }
 
 func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {

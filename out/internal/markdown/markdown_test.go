@@ -104,7 +104,7 @@ func TestTableStartsWithItsConclusion(t *testing.T) {
 	if err := markdown.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}); err != nil {
 		t.Fatal(err)
 	}
-	inOrder(t, b.String(), "**In these checks, a can overwrite data.**", "| what happens |", "`pause` | the client stalls", "❌", "SAFE holds within")
+	inOrder(t, b.String(), "**In these checks, a can overwrite data.**", "| what happens |", "`pause` | the client stalls", "❌", "`UNSAFE`: an old holder")
 }
 
 func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {

@@ -221,3 +221,19 @@ func TestAnotherProtocolGetsTheSameQuestion(t *testing.T) {
 	b.verdict("safe")
 	b.shoot("lease-refused")
 }
+
+func TestPanesWithOneVerdictHaveOneColour(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	b.verdict("unsafe")
+	b.write("#for-text", "9")
+	b.verdict("safe")
+	b.until(`$(".selected.pane").dataset.outcome === "good" && $(".other.pane").dataset.outcome === "good" && !$(".other .scope .except")`)
+	b.shoot("one-verdict")
+
+	// Fencing rejects the write, but does not keep the session alive.
+	b.click(`[data-preset="zkqueue"]`)
+	b.verdict("unsafe")
+	b.until(`[".selected.pane", ".other.pane"].every((pane) => !$(pane).classList.contains("stale") && $(pane).textContent.includes("session expires"))`)
+	b.exists(".other .row.fenced")
+	b.shoot("one-run")
+}

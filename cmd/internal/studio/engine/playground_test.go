@@ -125,3 +125,13 @@ func TestPlaygroundOffersTheShortModels(t *testing.T) {
 		}
 	}
 }
+
+func TestMomentsSayWhetherStorageShowsItsToken(t *testing.T) {
+	starter := askFor[Catalog](t, OpCatalog, nil).Starter
+	for source, want := range map[*Setup]bool{{Source: starter}: true, new(ttl("10s", "15s", "none")): false} {
+		c := askFor[Check](t, OpCheck, CheckRequest{Setup: *source})
+		if c.Run == nil || c.Run.Moments[len(c.Run.Moments)-1].NoLowest != want {
+			t.Errorf("want noLowest %t in %+v", want, c.Run)
+		}
+	}
+}

@@ -1,0 +1,218 @@
+package cli_test
+
+import (
+	"encoding/json"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
+)
+
+// A tableLayout finds the parts of a table in one format.
+type tableLayout struct {
+	flags []string
+	// cell returns the text of a column's cell in the row of a fault.
+	cell    func(table, fault string, columns []string, column int) string
+	numbers *regexp.Regexp // those of a cell's notes
+	note    *regexp.Regexp
+}
+
+func lineWith(text, part string) string {
+	for line := range strings.Lines(text) {
+		if strings.Contains(line, part) {
+			return line
+		}
+	}
+	return ""
+}
+
+func textCell(table, fault string, columns []string, column int) string {
+	heading := " " + columns[column] + " "
+	for part := range strings.SplitSeq(table, "\n\n") { // columns that do not fit get a table of their own
+		header, rows, _ := strings.Cut(part, "\n")
+		start := strings.Index(header+" ", heading)
+		if strings.HasPrefix(header, "what happens") && start >= 0 {
+			cell, _, _ := strings.Cut(lineWith(rows, "("+fault+")")[start+1:], "  ")
+			return strings.TrimSpace(cell)
+		}
+	}
+	return ""
+}
+
+func markdownCell(table, fault string, _ []string, column int) string {
+	return strings.Split(lineWith(table, "| `"+fault+"` |"), "|")[3+column]
+}
+
+func htmlCell(table, fault string, _ []string, column int) string {
+	return strings.Split(lineWith(table, "<code>"+fault+"</code></th>"), "<td")[2+column]
+}
+
+var (
+	textNumbers  = regexp.MustCompile(` ([\d,]+)$`)
+	textNote     = regexp.MustCompile(`(?m)^(?:\d  |\d\d )(.*(?:\n   \S.*)*)`)
+	superscript  = regexp.MustCompile(`<sup>([\d,]+)</sup>`)
+	terminalForm = tableLayout{[]string{"--brief"}, textCell, textNumbers, textNote}
+	tableLayouts = []tableLayout{
+		terminalForm,
+		{nil, textCell, textNumbers, textNote},
+		{[]string{"--format", "md"}, markdownCell, superscript, regexp.MustCompile(`(?m)^\d+\. (.*)`)},
+		{[]string{"--format", "html"}, htmlCell, superscript, regexp.MustCompile(`(?m)^<li>(.*)</li>`)},
+	}
+)
+
+// notesOf returns the words of each note of a cell, sorted.
+func (l tableLayout) notesOf(table, fault string, columns []string, column int) (notes []string) {
+	numbers := l.numbers.FindStringSubmatch(l.cell(table, fault, columns, column))
+	if numbers == nil {
+		return nil
+	}
+	all := l.note.FindAllStringSubmatch(table, -1)
+	for number := range strings.SplitSeq(numbers[1], ",") {
+		n, _ := strconv.Atoi(number)
+		notes = append(notes, wordsOf(all[n-1][1]))
+	}
+	slices.Sort(notes)
+	return notes
+}
+
+// columnAssumptions returns what a table in Markdown assumes for one column.
+func columnAssumptions(table, column string) (texts []string) {
+	_, rest, _ := strings.Cut(table, "**Assumes**")
+	list, _, _ := strings.Cut(rest, "\n**")
+	for line := range strings.Lines(list) {
+		names, _, _ := strings.Cut(strings.TrimPrefix(line, "- "), ": ")
+		if slices.Contains(strings.Split(names, ", "), column) {
+			texts = append(texts, line)
+		}
+	}
+	return texts
+}
+
+type drawnTable struct{ columns, faults []string }
+
+func drawTable(t *testing.T, seed uint64) drawnTable {
+	t.Helper()
+	random := rand.New(rand.NewPCG(154, seed))
+	shuffled := func(all []string) []string {
+		random.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+		return all
+	}
+	columns := shuffled(strings.Fields("ttl ttl-fencing redlock zkqueue zkqueue-fencing etcd k8s-lease pg-advisory row-lease lock-file"))[:3]
+	first, err := verify.Library(columns[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return drawnTable{columns, shuffled(first.Peek().FaultKinds())[:2]}
+}
+
+func TestCellHasTheSameNotesEverywhere(t *testing.T) {
+	tables := []drawnTable{{[]string{"ttl-fencing", "ttl"}, []string{"reap", "crash"}}}
+	for seed := range effort.Size(0, 2, 20) {
+		tables = append(tables, drawTable(t, uint64(seed)))
+	}
+
+	for i, drawn := range tables {
+		t.Run(strings.Join(slices.Concat(drawn.columns, drawn.faults), " "), func(t *testing.T) {
+			t.Parallel()
+			run := func(columns []string, flags ...string) string {
+				return clitest.Run(t, slices.Concat([]string{"compare", "--faults", strings.Join(drawn.faults, ",")}, columns, flags)...).Out
+			}
+			alone := drawn.columns[:1]
+			reference := run(alone, terminalForm.flags...)
+			if i == 0 && terminalForm.notesOf(reference, "reap", alone, 0) == nil {
+				t.Fatalf("want a note:\n%s", reference)
+			}
+
+			for _, layout := range tableLayouts {
+				table := run(drawn.columns, layout.flags...)
+				for _, fault := range drawn.faults {
+					want := terminalForm.notesOf(reference, fault, alone, 0)
+					if diff := cmp.Diff(want, layout.notesOf(table, fault, drawn.columns, 0)); diff != "" {
+						t.Errorf("%v, under %s (-alone +beside the others):\n%s", layout.flags, fault, diff)
+					}
+				}
+			}
+
+			table := run(drawn.columns, "--format", "md")
+			for _, fault := range drawn.faults {
+				stated := slices.Concat(terminalForm.notesOf(reference, fault, alone, 0), columnAssumptions(table, alone[0]))
+				for _, condition := range conditionsOfSafe(t, alone[0], "--faults", fault) {
+					if !strings.Contains(wordsOf(strings.Join(stated, " ")), wordsOf(condition.Text)) {
+						t.Errorf("under %s, %q is missing:\n%s", fault, condition.Text, table)
+					}
+				}
+			}
+		})
+	}
+}
+
+// conditionsOfSafe returns those of a check, or nil unless it is SAFE.
+func conditionsOfSafe(t *testing.T, args ...string) []report.Condition {
+	t.Helper()
+	result := clitest.Run(t, slices.Concat([]string{"check", "--format", "json", "--json-version", "2"}, args)...)
+	if result.Exit != 0 {
+		return nil
+	}
+	var parsed struct{ Conditions []report.Condition }
+	if err := json.Unmarshal([]byte(result.Out), &parsed); err != nil {
+		t.Fatal(err)
+	}
+	return parsed.Conditions
+}
+
+func TestCoreTable(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	columns := []string{"ttl", "ttl-fencing", "redlock", "zkqueue", "zkqueue-fencing"}
+	table := clitest.Run(t, slices.Concat([]string{"compare", "--brief"}, columns)...).Out
+	clitest.CompareGolden(t, "testdata/golden/core-table.txt", table)
+
+	if notes := textNote.FindAllString(table, -1); len(notes) == 0 || len(notes) > 10 {
+		t.Errorf("the table has %d notes", len(notes))
+	}
+	if wide := regexp.MustCompile(`.{81}`).FindString(table); wide != "" || strings.Count(table, "what happens") != 1 {
+		t.Errorf("the table does not fit 80 columns: %s", wide)
+	}
+	for fault, want := range map[string]string{"crash": "write ends within", "loss": "until the session expires"} {
+		notes := terminalForm.notesOf(table, fault, columns, slices.Index(columns, "zkqueue"))
+		if len(notes) != 1 || !strings.Contains(notes[0], want) {
+			t.Errorf("zkqueue under %s has the notes %q", fault, notes)
+		}
+	}
+	for _, word := range []string{"UNSAFE", "SAFE", "repeats", "granted twice", "n/a"} {
+		if n := strings.Count(table, "\n"+word+"  "); n != 1 {
+			t.Errorf("the legend has %q %d times", word, n)
+		}
+	}
+	requireTexts(t, "the table", table, "job over lease (--work)", "no renewal (renewal-stops)")
+}
+
+func TestCheckSaysWhatAFaultNeeds(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	requireTexts(t, "the result", clitest.Run(t, "check", "zkqueue", "--faults", "loss", "--brief").Out, "only if the fault lasts until the session expires")
+}
+
+func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	const refusal = "These results do not compare the locks"
+	for args, want := range map[string]bool{
+		"ttl redlock --ttl 30s --pause 20s":                true,
+		"ttl redlock --ttl 30s --pause 20s --job-time 15s": false,
+		"ttl redlock --ttl 30s --pause 40s":                false, // both are UNSAFE
+		"ttl zkqueue --ttl 30s --pause 20s":                false, // a session is renewed
+	} {
+		headline, _, _ := strings.Cut(clitest.Run(t, strings.Fields("compare "+args)...).Out, "\n\n")
+		refuses := strings.HasPrefix(headline, refusal) && strings.Contains(headline, "--job-time")
+		if refuses != want || refuses && strings.Contains(headline, "SAFE") {
+			t.Errorf("%s: %s", args, headline)
+		}
+	}
+}
