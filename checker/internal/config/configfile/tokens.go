@@ -59,7 +59,7 @@ var (
 func tokenize(text string, l *language) []token {
 	x := lexer{language: l, text: text, line: 1}
 	if l == ruby && strings.HasPrefix(text, "=begin") { // the pattern begins at a line end
-		x.skip(len(l.comment().FindString("\n"+text)) - 1)
+		x.skip(max(0, len(l.comment().FindString("\n"+text))-1)) // "=beginning" is no comment
 	} else if l == php {
 		x.skip(max(0, strings.Index(text, "<?php")))
 	}
