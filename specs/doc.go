@@ -6,6 +6,7 @@
 //	catalog/NN-NAME.yaml  its named protocols and products (see [Entry]), in the order of NN
 //	expected/NAME.yaml    the results that tests expect (see [Expect])
 //	options.yaml          the products' own option names (see [Option])
+//	calls.yaml            the calls that acquire their locks (see [Call])
 //
 // A product takes no Go, and a protocol only the words for a new property.
 // docs/internals/contributing.md has the steps.

@@ -1,0 +1,114 @@
+package specs
+
+import (
+	_ "embed" // for calls.yaml
+	"slices"
+	"sync"
+)
+
+// A Call is a method, constructor or annotation with which a program acquires a product's lock.
+type Call struct {
+	Entries   []string `yaml:"entries"`   // the products
+	Source    string   `yaml:"source"`    // the library's code that shows these facts
+	Languages []string `yaml:"languages"` // empty for all
+	Names     []string `yaml:"names"`
+	Function  bool     `yaml:"function"` // it needs no receiver
+
+	MinArguments int `yaml:"min-arguments"`
+	MaxArguments int `yaml:"max-arguments"` // 0 for any number
+	// Requires lists the words that the call must have, as strings or as options that are true.
+	Requires []string `yaml:"requires"`
+
+	// Owner is a regular expression for the paths of the calls that are surely the library's, and
+	// Others one for those that surely are not. In a path, each variable is replaced by its type
+	// or its value, and each imported name by "import " and its module: "import redis.Redis.lock".
+	Owner  string `yaml:"owner"`
+	Others string `yaml:"others"`
+	// NeedsOwner marks a name so common that only Owner makes it this call.
+	NeedsOwner bool `yaml:"needs-owner"`
+	// Words are in lower case. If there are any, a call that matches neither pattern counts only if
+	// its file has one of them, or if it has the Sign.
+	Words []string      `yaml:"words"`
+	Sign  *ArgumentSign `yaml:"sign"`
+
+	// Leases lists the ways to give the lease. The first that a call uses counts.
+	Leases  []LeaseArgument `yaml:"leases"`
+	Missing MissingLease    `yaml:"missing"`
+	// DefaultOption is the option with which another file can set the lease of a call that has none.
+	DefaultOption string `yaml:"default-option"`
+	// OptionsFrom is the position, from 1, from which on any argument may hold the lease, or 0.
+	OptionsFrom int `yaml:"options-from"`
+	// SetBy lists the options, methods and fields that can give the lock an expiry in another way.
+	SetBy []string `yaml:"set-by"`
+	// ConfiguredInList says that other code can still set the lease, unless the call is an item of a list.
+	ConfiguredInList bool `yaml:"configured-in-list"`
+
+	Renews    Renewal  `yaml:"renews"`
+	RenewedBy []string `yaml:"renewed-by"` // the methods with which a program renews the lock itself
+	Note      string   `yaml:"note"`       // shown with its lease
+
+	// LastResort marks a call that is a lock only in a file without another lock call.
+	LastResort bool `yaml:"last-resort"`
+	// Session marks a call that is no lock, but sets a value for many.
+	Session bool `yaml:"session"`
+}
+
+// An ArgumentSign is the start of an argument that is typical of a library.
+type ArgumentSign struct {
+	Position int    `yaml:"position"` // as in [LeaseArgument]
+	Begins   string `yaml:"begins"`
+}
+
+// A LeaseArgument says where a [Call] takes its lease.
+type LeaseArgument struct {
+	Option string `yaml:"option"` // the product's option that it sets
+	// Name is that of the parameter. A call may write it as a keyword, as the key of an object,
+	// as a string before the value, or as a function around it.
+	Name string `yaml:"name"`
+	// Position counts from 1, or from the end if it is negative. It is 0 if the lease needs its name.
+	Position int  `yaml:"position"`
+	Setter   bool `yaml:"setter"` // Name is a method of the call's result
+
+	Unit        string `yaml:"unit"`         // of a bare number
+	UnitFollows bool   `yaml:"unit-follows"` // the next argument is the unit
+	ZeroIsNone  bool   `yaml:"zero-is-none"` // 0 means the same as no lease
+
+	// Listed makes the argument a setting called Name for every product, whatever the receiver
+	// is. Releases up to 0.13.0 read these, so suites have pins under that name.
+	Listed bool `yaml:"listed"`
+}
+
+// MissingLease says what a [Call] without a lease means. It is empty if the library requires one.
+type MissingLease string
+
+// The meanings of a missing lease.
+const (
+	NeverExpires   MissingLease = "never"     // the lock stays until it is released
+	LibraryDefault MissingLease = "default"   // the product's default applies, unless DefaultOption is set
+	SetElsewhere   MissingLease = "elsewhere" // the application must set DefaultOption
+)
+
+// Renewal says when the library renews the lock of a [Call]. It is empty if it never does.
+type Renewal string
+
+// The kinds of renewal.
+const (
+	RenewsWithoutLease Renewal = "without-lease" // as the product's model does, unless the lease's option turns that off
+	RenewsAlways       Renewal = "always"        // which the product's model leaves out
+)
+
+//go:embed calls.yaml
+var callsText string
+
+var allCalls = sync.OnceValue(func() (all []*Call) {
+	if err := strict(callsText).Decode(&all); err != nil {
+		panic(yamlError("calls.yaml", err)) // embedded, so any test finds this
+	}
+	return all
+})
+
+// Calls returns the calls of all products. The caller must not modify them.
+func Calls() []*Call { return allCalls() }
+
+// IsOf reports whether the call is one of the product with that name.
+func (c *Call) IsOf(entry string) bool { return slices.Contains(c.Entries, entry) }
