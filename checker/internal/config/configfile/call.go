@@ -1,6 +1,9 @@
 package configfile
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // callArguments returns the first four arguments of the call whose bracket is at open. It
 // returns false for a declaration of parameters.
@@ -54,35 +57,29 @@ func (c *source) call(a assignment) {
 var (
 	flagDefinition = pattern(`^(?:Duration|Bool|Int|Int64|String)VarP?$`)
 	shortFlag      = pattern(`^(?:Duration|Bool|Int|Int64|String)(?:Var)?P$`) // has a short name before the default
-	javaLock       = pattern(`^(?:lock|tryLock)(?:Interruptibly|AndGetToken)?(?:Async)?$`)
 	timeUnit       = pattern(`(?i:unit)|^[A-Z]+$`)
 	keyword        = pattern(`^(?:\*|\w+[=:])`)
 )
 
-// secondArguments names the second argument of the calls that acquire a lock or a session.
-var secondArguments = map[*language]map[string]string{
-	python: {"lock": "timeout", "KazooClient": "timeout"},
-	php:    {"lock": "seconds", "createLock": "ttl", "createLockFromKey": "ttl"},
-	ruby:   {"lock": "ttl"},
-}
-
 // positional returns the name and value of an option that a call gives only by position.
+// See [specs.LeaseArgument.Listed].
 func (c *source) positional(callee string, args []span) (name string, value span) {
-	switch {
-	case len(args) < 2 || keyword().MatchString(c.join(args[1].start, args[1].end)):
-	case secondArguments[c.language][callee] != "":
-		return secondArguments[c.language][callee], args[1]
-	case callee == "newClient" && len(args) > 3, callee == "ZooKeeper" && len(args) > 2:
-		return "sessionTimeoutMs", args[1]
-	case callee == "RedisLockRegistry" && len(args) > 2:
-		return "expireAfter", args[2]
-	case javaLock().MatchString(callee):
-		if callee[0] == 't' {
-			args = args[1:] // the time to wait
+	for _, known := range knownCalls()[callee] {
+		lease := known.Leases[0]
+		last := lease.Position
+		if lease.UnitFollows {
+			last++
 		}
-		if len(args) > 1 && c.isTimeUnit(c.join(args[1].start, args[1].end)) {
-			return "leaseTime", span{args[0].start, args[1].end}
+		if !lease.Listed || !known.appliesTo(c.language) || len(args) < max(last, known.MinArguments) {
+			continue
 		}
+
+		isKeyword := func(arg span) bool { return keyword().MatchString(c.join(arg.start, arg.end)) }
+		lacksUnit := lease.UnitFollows && !c.isTimeUnit(c.join(args[last-1].start, args[last-1].end))
+		if slices.ContainsFunc(args[1:last], isKeyword) || lacksUnit {
+			break
+		}
+		return lease.Name, span{args[lease.Position-1].start, args[last-1].end}
 	}
 	return "", span{}
 }
@@ -100,4 +97,42 @@ func (c *source) isTimeUnit(argument string) bool {
 		}
 	}
 	return c.units[argument] || timeUnit().MatchString(argument)
+}
+
+// passedTo returns the function that gets the value of an assignment as an argument. It returns ""
+// if there is none, or if the file declares it, since that may pass the value on to a lock.
+func (c *source) passedTo(a *assignment) string {
+	open := a.in.index
+	if object := c.outermostObject(open); object >= 0 {
+		open = c.parents[object]
+	}
+	if c.at(a.token + 1).is("(") {
+		isSetter := a.key.Name == c.at(a.token).text
+		if isSetter {
+			return ""
+		}
+		open = a.token + 1 // an argument by position
+	}
+
+	callee := c.at(open - 1)
+	isCall := c.at(open).is("(") && callee.isName() && !callee.is("const", "var", "return")
+	isOwnMethod := c.at(open-2).is(".") && c.names.isOwn(c.at(open-3).text)
+	if !isCall || a.kind == Fallback || isOwnMethod || c.declaresFunctionNamed(callee.text) && !c.at(open-2).is(".") {
+		return ""
+	}
+	return callee.text
+}
+
+// declaresFunctionNamed reports whether the file declares a function, method or class of that name.
+func (c *source) declaresFunctionNamed(name string) bool {
+	if c.functions == nil {
+		c.functions = map[string]bool{}
+		for i, t := range c.tokens {
+			if t.is("(") && c.at(i-1).isName() && !c.at(i-2).is(".") && c.declaresFunction(i) {
+				c.functions[c.at(i-1).text] = true
+			}
+		}
+	}
+	_, isVariable := c.names.definitions[name] // such as an arrow function
+	return c.functions[name] || c.names.types[name] || isVariable
 }

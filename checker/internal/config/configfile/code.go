@@ -27,6 +27,9 @@ type source struct {
 	objects    map[int]*assignment // of object literals to variables, likewise
 	starImport int                 // see findStarImport
 	importable map[*Key]bool
+	jobNames   map[int]string  // see jobs
+	functions  map[string]bool // see declaresFunctionNamed
+	counts     map[string]int  // see isReadByName
 }
 
 // span is a range of tokens.
@@ -72,7 +75,11 @@ func (p *parser) code(text string, l *language, at place) error {
 		c.labels, c.names = c.label(), c.declarations()
 		c.addCreations()
 		c.findStarImport()
+		c.jobNames = c.jobs()
 		c.addAssignments()
+		if at.key == nil {
+			c.addLockCalls()
+		}
 	}
 	return nil
 }
@@ -239,10 +246,9 @@ func (c *source) afterType(i int) int {
 }
 
 func (c *source) addAssignments() {
-	jobs := c.jobs()
 	for _, a := range c.assignments {
-		at, line := c.file, c.at(a.token).line
-		at.key, at.job = a.key, jobs[a.in.index]
+		at := c.file
+		at.key, at.job = a.key, c.jobNames[a.in.index]
 		at.address = c.labels[a.token]
 		at = at.item(at.job)
 		for _, name := range a.key.Path(min(maxCodeKeys, a.key.level()-c.file.key.level())) {
@@ -251,22 +257,36 @@ func (c *source) addAssignments() {
 			}
 		}
 		at.address = cmp.Or(at.address, a.key) // all its names may be empty
-		if a.kind == Call {
-			c.add(at, line, "true", Call)
-		} else if v, ok := c.evaluate(a.value, 0); ok {
-			s := c.add(at, line, v.String(), max(a.kind, v.kind))
-			s.Expression, s.Binding = c.written(v, a), c.binding(a)
-			s.Doubt = c.doubt(a, v.uses)
-			s.Creation, s.Object = c.receivers(a)
-		} else if c.at(a.value.start).is("{") && a.value != (span{}) {
-			c.add(at, line, "", Collection)
-		} else if !a.optional {
-			s := c.add(at, line, "", Computed)
-			if match := reference().FindStringSubmatch(c.join(a.value.start, a.value.end)); match != nil {
-				s.Variable = match[1]
-			}
+		if s := c.addValue(at, a); s != nil && s.Kind != Call {
+			s.PassedTo = c.passedTo(a)
 		}
 	}
+}
+
+// addValue evaluates an assignment. It returns the new setting, which is valid until the next call, or nil.
+func (c *source) addValue(at place, a *assignment) *Setting {
+	line := c.at(a.token).line
+	if a.kind == Call {
+		return c.add(at, line, "true", Call)
+	}
+	if v, ok := c.evaluate(a.value, 0); ok {
+		s := c.add(at, line, v.String(), max(a.kind, v.kind))
+		s.Expression, s.Binding = c.written(v, a), c.binding(a)
+		s.Doubt = c.doubt(a, v.uses)
+		s.Creation, s.Object = c.receivers(a)
+		return s
+	}
+	if c.at(a.value.start).is("{") && a.value != (span{}) {
+		return c.add(at, line, "", Collection)
+	}
+	if a.optional {
+		return nil
+	}
+	s := c.add(at, line, "", Computed)
+	if match := reference().FindStringSubmatch(c.join(a.value.start, a.value.end)); match != nil {
+		s.Variable = match[1]
+	}
+	return s
 }
 
 var reference = pattern(`^(?:[&*]|this\.|self\.)?([A-Za-z_]\w*)$`)

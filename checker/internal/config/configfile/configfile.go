@@ -78,6 +78,8 @@ type Setting struct {
 	Doubt      Doubt
 	Creation   *Creation // that has it among its arguments, if any
 	Object     string    // the variable whose object literal holds it, if any
+	// PassedTo names the function that has it among its arguments, unless the file declares that.
+	PassedTo string
 }
 
 // Binding says how code uses a variable or constant that it declares.
@@ -104,6 +106,7 @@ type Document struct {
 	JSONPatch bool
 	Shifts    int         // the number of those that move the items of a list
 	Creations []*Creation // in file order
+	Locks     []*LockCall // of all products, in file order
 	// Foreign names the language of code whose comments and strings were only guessed.
 	Foreign string
 

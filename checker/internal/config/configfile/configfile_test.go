@@ -85,6 +85,7 @@ func FuzzParse(f *testing.F) {
 		f.Add(text)
 	}
 	f.Add("const A = 2 * B, B = flag.Duration(\"b\", time.Second, \"\")\nf(ttl: A * 3, x: timedelta(hours=1))")
+	f.Add("import redis as kv\nr = kv.Redis()\nr.lock('a', (9 - 1) * 2).set(k, v, {NX: true, ...o}, 'EX', 5)\n[(new WithoutOverlapping(k))->expireAfter(5)]")
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, name := range []string{"a", "a.yaml", "a.properties", "a.json", "a.toml", "a.xml", "a.tf", "a.go", "a.py", "a.kt", "a.cs", "a.js", "a.php", "a.rb", "a.sql.j2"} {
 			document, err := Parse(name, text)

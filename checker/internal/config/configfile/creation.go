@@ -1,5 +1,7 @@
 package configfile
 
+import "slices"
+
 // A Creation is a call in code that creates an object or a lock, such as new Worker(...).
 // Its Setting has only a place, and the key is the name of the class or method.
 type Creation struct {
@@ -50,7 +52,11 @@ func (c *source) created(i int) (string, bool) {
 	case before.is("new"), c.language == python && isUpperCase(name.text[:1]):
 		return c.join(first, last+1), true // threading.Lock is not Lock
 	}
-	return name.text, secondArguments[c.language][name.text] != ""
+	// An entry for all languages, such as Java's lock(), has a name that is too common.
+	createsLock := func(known *knownCall) bool {
+		return known.Leases[0].Listed && known.Languages != nil && known.appliesTo(c.language)
+	}
+	return name.text, slices.ContainsFunc(knownCalls()[name.text], createsLock)
 }
 
 // opensObject tells the bracket of an object literal from that of a block.

@@ -20,6 +20,9 @@ type language struct {
 
 func (l *language) isSupported() bool { return l.comment != nil }
 
+// mayBe reports whether code may be in Java or JavaScript, which look alike without an extension.
+func (l *language) mayBe(other *language) bool { return l == other || l == anyC }
+
 // hasSplat reports whether **options passes a dictionary as named arguments.
 func (l *language) hasSplat() bool { return l == python || l == ruby }
 

@@ -1,0 +1,308 @@
+package configfile
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"lockcheck/specs"
+)
+
+// A LockCall is a call in code that acquires a lock. Its Setting has only a place, and the key is
+// the name of the method.
+type LockCall struct {
+	Setting
+	Spec *specs.Call
+	// Holder is the function, class or job that it stands in, or "".
+	Holder string
+	State  LeaseState
+
+	// Lease is set in the state [LeaseGiven]. It is none of the document's settings.
+	Lease    *Setting
+	Argument specs.LeaseArgument // that has the lease, or else the usual one
+	// Twin is the key of the setting that stands for the same argument, or nil. It is also set for
+	// an argument that says that there is no lease.
+	Twin *Key
+
+	SetAt     int // in the state [LeaseSetLater], the line that may set an expiry
+	RenewedAt int // the first line on which the file renews such a lock, or 0
+}
+
+// LeaseState says what a file shows of the lease of a [LockCall].
+type LeaseState int
+
+const (
+	LeaseGiven    LeaseState = iota // an argument has it, perhaps as an expression
+	LeaseAbsent                     // surely nothing sets it, so [specs.Call.Missing] applies
+	LeaseHidden                     // it may be among arguments that the call does not write out
+	LeaseSetLater                   // the call has none, but later code may set one
+	LeaseUnsure                     // the call has none, but may go to a wrapper with a default
+)
+
+// A knownCall is an entry of the catalogue, with its patterns.
+type knownCall struct {
+	*specs.Call
+	owner, others func() *regexp.Regexp // they return nil if the entry has none
+}
+
+// knownCalls returns the catalogue's calls by name.
+var knownCalls = sync.OnceValue(func() map[string][]*knownCall {
+	optional := func(expr string) func() *regexp.Regexp {
+		if expr == "" {
+			return func() *regexp.Regexp { return nil }
+		}
+		return pattern(expr)
+	}
+	byName := map[string][]*knownCall{}
+	for _, call := range specs.Calls() {
+		known := &knownCall{call, optional(call.Owner), optional(call.Others)}
+		for _, name := range call.Names {
+			byName[name] = append(byName[name], known)
+		}
+	}
+	return byName
+})
+
+func (known *knownCall) appliesTo(l *language) bool {
+	isGuess := l.mayBe(java) && slices.Contains(known.Languages, java.name) || l.mayBe(javascript) && slices.Contains(known.Languages, javascript.name)
+	return known.Languages == nil || isGuess || slices.Contains(known.Languages, l.name)
+}
+
+// A lockFinder collects the lock calls of a file. It computes its fields on first use, since most
+// files have no such call.
+type lockFinder struct {
+	*source
+	tracer    func() *tracer
+	lowerText func() string
+	twins     func() map[int]*Key // by the first token of their value
+
+	mentioned map[*knownCall]bool
+	chained   map[int]bool // the methods that belong to one lock, as in lock().expireAfter(5)
+}
+
+// A callSite is a call whose name is in the catalogue.
+type callSite struct {
+	name, open int // tokens
+	args       argumentList
+}
+
+func (c *source) addLockCalls() {
+	f := &lockFinder{
+		source: c, tracer: sync.OnceValue(c.newTracer), twins: sync.OnceValue(c.keysByValue),
+		lowerText: sync.OnceValue(func() string { return strings.ToLower(c.text) }),
+		mentioned: map[*knownCall]bool{}, chained: map[int]bool{},
+	}
+	for i, t := range c.tokens {
+		if t.isName() && c.at(i+1).is("(", "<") && knownCalls()[t.text] != nil {
+			f.examine(i)
+		}
+	}
+
+	isLastResort := func(call *LockCall) bool { return call.Spec.LastResort }
+	if slices.ContainsFunc(c.Locks, func(call *LockCall) bool { return !isLastResort(call) }) {
+		c.Locks = slices.DeleteFunc(c.Locks, isLastResort)
+	}
+	f.noteLaterCalls()
+}
+
+func (c *source) keysByValue() map[int]*Key {
+	keys := map[int]*Key{}
+	for _, a := range c.assignments {
+		// The first argument of a call also counts as the value of a setter with the call's name.
+		// An inner assignment comes later, and is the one that names the argument.
+		keys[a.value.start] = a.key
+	}
+	return keys
+}
+
+// examine adds the call whose name is at i, if it fits an entry.
+func (f *lockFinder) examine(i int) {
+	open := i + 1
+	for j := open; f.at(i+1).is("<") && j < i+maxExpression && open == i+1; j++ { // using<Order>(...)
+		if f.at(j).is(">") && f.at(j+1).is("(") {
+			open = j + 1
+		}
+	}
+	if !f.at(open).is("(") || f.at(i-1).is("def", "func", "function", "fun", "class") {
+		return
+	}
+
+	site := callSite{name: i, open: open, args: f.argumentsAt(open)}
+	for _, known := range knownCalls()[f.at(i).text] {
+		if known.Session || !known.appliesTo(f.language) || !f.hasShape(site, known) {
+			continue
+		}
+		if call := f.read(site, known); call != nil {
+			f.Locks = append(f.Locks, call)
+			return
+		}
+	}
+}
+
+// hasShape reports whether a call has the receiver and the arguments that an entry requires.
+func (f *lockFinder) hasShape(site callSite, known *knownCall) bool {
+	hasReceiver := f.at(site.name - 1).is(".")
+	isOwnMethod := hasReceiver && f.names.isOwn(f.at(site.name-2).text) && !f.at(site.name-3).is(".")
+	if !known.Function && (!hasReceiver || isOwnMethod) {
+		return false
+	}
+
+	n := len(site.args.direct)
+	tooFew := n < known.MinArguments && !site.args.spread
+	if tooFew || known.MaxArguments > 0 && n > known.MaxArguments {
+		return false
+	}
+	if len(known.Requires) == 0 {
+		return true
+	}
+	args, _ := f.flatten(site.args.direct, 0)
+	return !slices.ContainsFunc(known.Requires, func(word string) bool { return !f.hasWord(args, word) })
+}
+
+// read returns the lock call, or nil if the call is another library's.
+func (f *lockFinder) read(site callSite, known *knownCall) *LockCall {
+	lease, hasLease := f.findLease(site, known)
+	// A listed argument is read in any file, so it needs no further sign.
+	isListed := hasLease && lease.Listed && known.Languages != nil
+	isPlausible := !known.NeedsOwner && (isListed || f.isMentioned(known) || f.hasSign(site, known))
+	if !isPlausible && !known.NeedsOwner {
+		return nil
+	}
+
+	callee := f.chainTo(site.name)
+	isOwner := f.tracer().matches(callee, known.owner())
+	if !isOwner && (!isPlausible || !f.suitsLibrary(site, known, lease, hasLease) || f.tracer().matches(callee, known.others())) {
+		return nil
+	}
+	if !hasLease && known.Missing == "" && !site.args.spread {
+		return nil
+	}
+
+	call := f.newCall(site, known)
+	if hasLease {
+		call.Argument, call.Twin = lease.LeaseArgument, f.twins()[lease.value.start]
+	}
+	if hasLease && !f.meansNone(lease, known) {
+		call.Lease = f.leaseSetting(site, call, lease)
+	} else {
+		call.State = f.stateWithoutLease(site, known, isOwner)
+	}
+	if call.State == LeaseSetLater {
+		call.SetAt = call.Line
+	}
+	return call
+}
+
+func (f *lockFinder) isMentioned(known *knownCall) bool {
+	mentioned, checked := f.mentioned[known]
+	if !checked {
+		mentioned = known.Words == nil || slices.ContainsFunc(known.Words, func(word string) bool { return strings.Contains(f.lowerText(), word) })
+		f.mentioned[known] = mentioned
+	}
+	return mentioned
+}
+
+func (f *lockFinder) hasSign(site callSite, known *knownCall) bool {
+	if known.Sign == nil {
+		return false
+	}
+	arg, found := site.args.at(known.Sign.Position)
+	return found && f.at(arg.start).is(known.Sign.Begins)
+}
+
+// suitsLibrary is false for arguments that the library would not take, such as a callback for a lease.
+func (f *lockFinder) suitsLibrary(site callSite, known *knownCall, lease leaseArgument, hasLease bool) bool {
+	if known.Leases[0].UnitFollows {
+		unit, hasArguments := site.args.at(-1)
+		if hasLease {
+			unit, _ = site.args.at(lease.Position + 1)
+		}
+		return !hasArguments || f.isTimeUnit(f.join(unit.start, unit.end))
+	}
+	if !hasLease {
+		return true
+	}
+	isCallback := len(f.split(lease.value, "=>")) > 1 || f.at(lease.value.start).is("async", "function")
+	return !isCallback && !f.at(lease.value.start).is("{", "[")
+}
+
+func (f *lockFinder) newCall(site callSite, known *knownCall) *LockCall {
+	name, job := f.at(site.name), f.jobNames[site.open]
+	at := f.file
+	at.address = f.labels[site.name]
+	at = at.item(job).item(name.text)
+	call := &LockCall{Spec: known.Call, Holder: job, Argument: known.Leases[0], Setting: Setting{
+		Key: f.file.key.below("").below(name.text), Address: at.address, Part: at.part, Job: job, Line: name.line, Kind: Call,
+		Creation: f.creations[site.open],
+	}}
+	if job == "" {
+		call.Holder = f.holderOf(site.name)
+	}
+	return call
+}
+
+// holderOf returns the name of the function or class around the token at i.
+func (c *source) holderOf(i int) string {
+	label := c.labels[i]
+	for j := i; j > i-maxExpression && label != nil && c.at(j).line == c.at(i).line; j-- {
+		if c.at(j).is("=", ":=") && c.at(j-1).is(label.Name) { // the variable that gets the result
+			label = label.Parent
+			break
+		}
+	}
+	if label == nil {
+		return ""
+	}
+	return label.Name
+}
+
+// noteLaterCalls looks for the methods that set an expiry or renew a lock. It does not follow the
+// lock, so one anywhere in the file counts for every call.
+func (f *lockFinder) noteLaterCalls() {
+	type lines struct{ set, renewed int }
+	bySpec := map[*specs.Call]lines{}
+	for _, call := range f.Locks {
+		found, searched := bySpec[call.Spec]
+		if !searched {
+			found = lines{f.firstExpiry(call.Spec.SetBy), f.firstRenewal(call.Spec.RenewedBy)}
+			bySpec[call.Spec] = found
+		}
+		call.RenewedAt = found.renewed
+		hasNoLease := call.State == LeaseAbsent || call.State == LeaseUnsure || call.State == LeaseSetLater
+		if hasNoLease && found.set > 0 {
+			call.State, call.SetAt = LeaseSetLater, found.set
+		}
+	}
+}
+
+// firstExpiry returns the first line that calls or assigns one of the names, or sends it as a command, or 0.
+func (f *lockFinder) firstExpiry(names []string) int {
+	for i := 0; i < len(f.tokens) && names != nil; i++ {
+		t := f.tokens[i]
+		isMember := f.at(i-1).is(".") && f.at(i+1).is("(", "=") && !f.chained[i]
+		isOwnField := isMember && f.at(i+1).is("=") && f.names.isOwn(f.at(i-2).text)
+		isCommand := t.isString() && f.at(i-1).is("(", "[", ",") && f.at(i+1).is(",")
+		if (isMember && !isOwnField || isCommand) && containsFold(names, t.unquoted()) {
+			return t.line
+		}
+	}
+	return 0
+}
+
+var lockName = pattern(`(?i)lock|mutex`)
+
+// firstRenewal returns the first line that calls one of the methods on something named like a lock, or 0.
+func (f *lockFinder) firstRenewal(methods []string) int {
+	for i := 0; i < len(f.tokens) && methods != nil; i++ {
+		t := f.tokens[i]
+		if t.is(methods...) && f.at(i-1).is(".") && f.at(i+1).is("(") && lockName().MatchString(f.at(i-2).text) {
+			return t.line
+		}
+	}
+	return 0
+}
+
+func containsFold(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(known string) bool { return strings.EqualFold(known, name) })
+}
