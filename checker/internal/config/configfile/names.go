@@ -82,8 +82,17 @@ func (c *source) declarations() names {
 
 // reads is false where a name is only declared, or discarded as in Go's "_ = ttl".
 func (c *source) reads(i int) bool {
-	declares := c.at(i-1).is("var") || c.language == golang && c.at(i+1).is("time") && c.at(i+1).line == c.at(i).line
+	declares := c.at(i-1).is("var") || c.language == golang && c.precedesType(i)
 	return !declares && (!c.at(i-1).is("=") || !c.at(i-2).is("_"))
+}
+
+// precedesType reports whether the name at i is declared, as a and b are in Go's "a, b time.Duration".
+func (c *source) precedesType(i int) bool {
+	last := i
+	for last < i+maxExpression && c.at(last+1).is(",") && c.at(last+2).isName() {
+		last += 2
+	}
+	return c.at(last+1).is("time", "int", "int64", "bool", "string") && c.at(last+1).line == c.at(last).line
 }
 
 // isParameter reports whether the name at i, inside the open brackets, certainly declares a
@@ -132,6 +141,9 @@ func (c *source) declaresFunction(bracket int) bool {
 
 // binding says how the file uses the name that an assignment declares.
 func (c *source) binding(a *assignment) Binding {
+	if binding, isUnread := c.unreadFlagBinding(a); isUnread {
+		return binding
+	}
 	d, t := c.definition(a, c.names), c.at(a.token)
 	switch {
 	case d == nil || t.isString() || c.at(a.token-1).is("."):
