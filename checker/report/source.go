@@ -123,12 +123,20 @@ type SourceError struct {
 	Choices [][]string
 	// Option is the one whose flag would take the place of the files' value, if any.
 	Option string
+	// MoreOptions are those whose flags are needed as well, because the files leave them open too.
+	MoreOptions []string
 }
 
 // Error returns the text of Err, followed by the flags that would resolve it.
 func (e *SourceError) Error() string {
 	text := e.Err.Error() + e.Selections(ConfigFlags)
-	if e.Option != "" {
+	if len(e.MoreOptions) > 0 {
+		flags := []string{"--" + e.Option}
+		for _, option := range e.MoreOptions {
+			flags = append(flags, "--"+option)
+		}
+		text += ", or give the values with " + phrase.And(flags)
+	} else if e.Option != "" {
 		text += ", or give the value with --" + e.Option
 	}
 	return text
@@ -156,6 +164,10 @@ func ConfigFlags(files []string) string {
 	}
 	return strings.Join(flags, " ")
 }
+
+// CallPlace is part of the [Occurrence.Key] of a lease that only its lock call identifies.
+// Releases up to 0.13.0 did not pin such places.
+const CallPlace = ", in a lock call"
 
 // An Occurrence is a place where the name of an option occurs, which a gate pins.
 type Occurrence struct {

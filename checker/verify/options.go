@@ -2,7 +2,6 @@ package verify
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -59,30 +58,45 @@ func isFileOrStdin(name string) bool {
 // doubt, Resolve runs the check with each, and fails if only the one that it read passes.
 func (t *Target) Resolve(req Request) (Request, error) {
 	normalizeLengths(&req)
-	if err := t.Err(); err != nil {
+	resolved, alternatives, err := t.Read(req)
+	if err != nil {
 		return req, err
+	}
+
+	failing, verdict := alternatives.failing(resolved)
+	switch {
+	case verdict == checker.Safe:
+		return resolved, nil
+	case verdict == checker.Unsafe && alternatives.settings.Adopt(failing):
+		return withOptions(req, alternatives.settings), nil
+	}
+	return req, alternatives.blame(failing.Reason)
+}
+
+// Read is like [Target.Resolve], but runs no check. It is for a caller that derives several checks
+// from one request, and must then call [Alternatives.Check] for each.
+func (t *Target) Read(req Request) (Request, Alternatives, error) {
+	normalizeLengths(&req)
+	if err := t.Err(); err != nil {
+		return req, Alternatives{}, err
 	}
 	files := filesToRead(&req)
 	if len(req.Params) == 0 && files == nil {
-		return req, nil
+		return req, Alternatives{}, nil
 	}
 
 	settings, invalid := options.Of(t.Peek(), t.entry()).Translate(req.Params)
 	if invalid != nil {
-		return req, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
+		return req, Alternatives{}, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
 	}
+	blame := func(err error) error { return configError(&req, files, err) }
 	if files != nil {
 		settings.Timeout = req.Timeout
 		if err := settings.ReadFiles(files); err != nil {
-			return req, configError(&req, files, err)
+			return req, Alternatives{}, blame(err)
 		}
 	}
-
-	resolved := withOptions(req, settings)
-	if err := t.checkAlternatives(resolved, req.LoopOptions, settings.Alternatives()); err != nil {
-		return req, configError(&req, files, err)
-	}
-	return resolved, nil
+	return withOptions(req, settings), Alternatives{t, settings, settings.Alternatives(), blame}, nil
 }
 
 // normalizeLengths rewrites the lengths of faults and requirements, such as PT45S, in Go's syntax.
@@ -107,43 +121,6 @@ func withOptions(req Request, settings *options.Settings) Request {
 	req.Origins = slices.Concat(req.Origins, settings.Echo)
 	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(settings.Caveats))
 	return req
-}
-
-// checkAlternatives checks the other values that the program may get instead of those in req. It
-// returns an error if req may pass although one of them is not known to be SAFE. A CI job sees only
-// the exit status, so such a doubt cannot stay a caveat.
-func (t *Target) checkAlternatives(req Request, loopOptions map[string]string, alternatives []options.Alternative) error {
-	for _, alternative := range alternatives {
-		other := req
-		other.Params = alternative.Flags
-		other.LoopOptions = subject.Merged(loopOptions, alternative.LoopOptions)
-		valuesKnown := alternative.Flags != nil
-		if valuesKnown && t.verdictOf(other) == checker.Safe {
-			continue
-		}
-
-		if t.verdictOf(req) == checker.Unsafe { // the check fails anyway, and says why
-			return nil
-		}
-		return alternative.Reason
-	}
-	return nil
-}
-
-// verdictOf silently checks a request up to its first violation. Values that the product rejects count as UNSAFE.
-func (t *Target) verdictOf(req Request) checker.Verdict {
-	req.Limits = Limits{Timeout: req.Timeout, Workers: req.Workers, Memory: req.Memory, MaxStates: req.MaxStates, First: true}
-	req.Progress = nil
-	p, err := t.Plan(req)
-	if err != nil {
-		return checker.Unsafe
-	}
-
-	r, err := p.Search(context.Background())
-	if err != nil {
-		return checker.Incomplete
-	}
-	return r.Result.Verdict
 }
 
 // configFiles returns all files of a request, in the order of their layers.

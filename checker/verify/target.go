@@ -80,7 +80,7 @@ func Open(name string) (*Target, error) {
 	case err != nil:
 		return nil, fmt.Errorf("cannot read %s: %w", phrase.Quote(name), errors.Unwrap(err))
 	case info.IsDir():
-		return nil, fmt.Errorf("%s is a directory; name a Murphi file in it", phrase.Quote(name))
+		return nil, fmt.Errorf("%s is a directory; name a Murphi file in it, or read a lock's settings with `lockcheck check PRODUCT --config FILE`", phrase.Quote(name))
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("%s is not a regular file", phrase.Quote(name))
 	}

@@ -55,9 +55,11 @@ func (m *member) slots(o specs.Option) (all []slot) {
 		return sameFlag || other.Name == o.Name
 	}
 
-	// A value in the request overrides the files, so editing those would change nothing.
+	// A value in the request overrides the files, so editing those would change nothing. The exception
+	// is a default, such as Redisson's watchdog, if the result is about a lock with a lease of its own.
+	fileWins := slices.ContainsFunc(m.sources(), func(s report.Source) bool { return s.Flags[o.Flag] != "" && isSynonym(s.Option) })
 	for _, name := range slices.Sorted(maps.Keys(m.Request.Params)) {
-		if isSynonym(name) {
+		if isSynonym(name) && !fileWins {
 			given := report.Setting{Name: name, Text: m.Request.Params[name], From: report.FromRequest, At: m.Places[name]}
 			all = append(all, slot{Setting: given, option: name})
 		}

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
 )
 
 // An Alternative is other values that the program may get instead of those that were read.
@@ -12,6 +14,30 @@ import (
 type Alternative struct {
 	Flags, LoopOptions map[string]string // Flags is nil if the values are unknown
 	Reason             *report.SourceError
+	// NeverExpires marks a lock without a lease, and so without Flags. It can only get stuck.
+	NeverExpires bool
+
+	instead *replacement // see [Settings.Adopt]
+}
+
+// A replacement describes another lock in the files.
+type replacement struct {
+	subject string // its place, and what its lease is
+	caveat  string // which says that the result is not about it
+	sources []report.Source
+}
+
+// Adopt makes the settings those of a lock that fails, and reports whether it did. It does so only if
+// the request gives the lease, because there is then no flag left that a refusal could name.
+func (s *Settings) Adopt(a Alternative) bool {
+	if a.instead == nil {
+		return false
+	}
+	s.flags, s.implied = nil, a.Flags
+	s.Sources = a.instead.sources
+	s.Caveats = slices.DeleteFunc(s.Caveats, func(c specs.Caveat) bool { return c.Text == a.instead.caveat })
+	s.Echo = slices.Insert(s.Echo, 0, a.instead.subject+"; the result is about that lock, because it fails: "+phrase.Flags(a.Flags))
+	return true
 }
 
 // A doubt says that some settings may not reach the program, and that others may.
@@ -33,7 +59,7 @@ func (s *Settings) doubt(lost, added []candidate, reason func() *report.SourceEr
 // Alternatives returns those that [Settings.ReadFiles] could not rule out.
 func (s *Settings) Alternatives() (all []Alternative) {
 	for _, d := range s.doubts {
-		a := Alternative{s.Flags(), map[string]string{}, d.reason}
+		a := Alternative{Flags: s.Flags(), LoopOptions: map[string]string{}, Reason: d.reason}
 		maps.Copy(a.LoopOptions, s.LoopOptions)
 		for _, c := range d.lost {
 			delete(a.LoopOptions, c.option.Name)
@@ -50,5 +76,27 @@ func (s *Settings) Alternatives() (all []Alternative) {
 		}
 		all = append(all, a)
 	}
+	s.nameDoubtedOptions()
+	for _, a := range s.otherLocks {
+		a.LoopOptions = s.LoopOptions
+		all = append(all, a)
+	}
 	return all
+}
+
+// nameDoubtedOptions makes each reason name the flags that settle all doubts, its own first.
+func (s *Settings) nameDoubtedOptions() {
+	var all []candidate
+	for _, d := range s.doubts {
+		all = append(all, d.lost...)
+	}
+	for _, d := range s.doubts {
+		var names, subjects []string
+		for _, c := range slices.Concat(d.lost, all) {
+			if !slices.Contains(subjects, subjectOf(c)) { // two options of one flag would conflict
+				names, subjects = append(names, c.option.Name), append(subjects, subjectOf(c))
+			}
+		}
+		d.reason.Option, d.reason.MoreOptions = names[0], names[1:]
+	}
 }

@@ -20,6 +20,7 @@ type candidate struct {
 	match
 	key        key
 	definition located // of the variable that gives the value, if any
+	calculated bool    // the value is known only because it is the lease of a lock call
 }
 
 func (r *reader) candidates(yield func(candidate) bool) {

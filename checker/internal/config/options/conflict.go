@@ -242,7 +242,7 @@ func (r *reader) arguments(changed map[*file][]string) (all []string) {
 		if texts == nil {
 			texts = f.selectors
 		}
-		if texts == nil {
+		if texts == nil { // an empty list leaves the file out
 			all = append(all, f.argument)
 		}
 		for _, text := range texts {

@@ -117,16 +117,23 @@ func (v *view) warnOfOtherCreations(settings []candidate) {
 	for _, c := range settings {
 		direct[c.Creation], objects[c.Object] = true, true
 	}
+	explained := map[*configfile.Creation]bool{} // reportLocks knows more about these
+	for _, l := range v.selectedLocks {
+		explained[l.Creation] = l.Lease != nil || l.State == configfile.LeaseAbsent
+	}
+	byPlace := map[*configfile.Setting]*configfile.Creation{}
 	hasOption, others := map[string]bool{}, map[string][]located{} // by the name of the class or method
 	var names []string
 	for _, f := range v.files {
 		for _, creation := range f.Creations {
 			name, at := creation.Key.String(), located{&creation.Setting, f}
 			if direct[creation] || slices.ContainsFunc(creation.Arguments, func(variable string) bool { return objects[variable] }) {
+				v.creationsNamed[creation] = true
 				if !hasOption[name] {
 					hasOption[name], names = true, append(names, name)
 				}
-			} else if v.selection.keeps(candidate{located: at}) {
+			} else if !explained[creation] && v.selection.keeps(candidate{located: at}) {
+				byPlace[at.Setting] = creation
 				others[name] = append(others[name], at)
 			}
 		}
@@ -135,6 +142,7 @@ func (v *view) warnOfOtherCreations(settings []candidate) {
 		var places []string
 		for _, at := range others[name][:min(len(others[name]), maxChoices)] {
 			places = append(places, at.place())
+			v.creationsNamed[byPlace[at.Setting]] = true
 		}
 		if c := settings[0]; places != nil {
 			v.addCaveat("untested", fmt.Sprintf("%s: another %s has no %s that lockcheck can read, so it may run with the default. The result covers only %s.",

@@ -55,7 +55,7 @@ func TestDoubtsAreUntestedCaveats(t *testing.T) {
 			files = append(files, File{Name: name, Text: []byte(s.files[name]), Selector: selector})
 		}
 		untested := func(flags map[string]string) (texts []string) {
-			settings, _ := Vocabulary{Options: specs.Entry{Name: s.product}.Options(), defaults: map[string]string{"ttl": "30s"}}.Translate(flags)
+			settings, _ := Vocabulary{Options: specs.Entry{Name: s.product}.Options(), product: s.product, defaults: map[string]string{"ttl": "30s"}}.Translate(flags)
 			if err := settings.ReadFiles(files); err != nil {
 				t.Errorf("%q: %v", s.files, err)
 			}

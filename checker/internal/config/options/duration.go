@@ -47,8 +47,10 @@ func Duration(text, unit string) (string, error) {
 	if unit != "" {
 		return "", fmt.Errorf("want a number of %s, or a duration such as 30s or PT30S", unit)
 	}
-	return "", errors.New("want a duration with its unit, such as 30s or PT30S")
+	return "", errNoUnit
 }
+
+var errNoUnit = errors.New("want a duration with its unit, such as 30s or PT30S")
 
 func isGoDuration(text string) bool {
 	d, err := time.ParseDuration(text)

@@ -37,6 +37,7 @@ type file struct {
 
 	pins       map[string]bool
 	confirmed  map[*configfile.Key]bool   // the settings that the pins say are read
+	ignored    map[*configfile.Key]bool   // and those that they say are not
 	keys       map[*configfile.Key]string // see placeKeys
 	conditions map[int][]string
 }

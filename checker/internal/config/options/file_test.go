@@ -38,7 +38,7 @@ func TestReadFile(t *testing.T) {
 		if err := os.WriteFile("c", []byte(c.text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		s, invalid := Vocabulary{Options: specs.Entry{Name: c.product}.Options()}.Translate(c.params)
+		s, invalid := Vocabulary{Options: specs.Entry{Name: c.product}.Options(), product: c.product}.Translate(c.params)
 		if invalid != nil {
 			t.Fatal(invalid)
 		}

@@ -11,7 +11,7 @@ import (
 
 // readText returns the flags and the caveats that files mean, or the error.
 func readText(product string, files ...File) string {
-	s, _ := Vocabulary{Options: specs.Entry{Name: product}.Options()}.Translate(nil)
+	s, _ := Vocabulary{Options: specs.Entry{Name: product}.Options(), product: product}.Translate(nil)
 	if err := s.ReadFiles(files); err != nil {
 		return err.Error()
 	}

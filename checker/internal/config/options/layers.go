@@ -23,6 +23,8 @@ type view struct {
 	lostSwitches  []lostSwitch
 	setAside      map[slot]bool // the settings that seem to be meant for something else
 
+	lockView
+
 	overlays map[*file][]*file // of a file, those that override one of its options
 	// reverts says that the options keep their defaults on purpose, because a later file
 	// removes them or only another profile sets them.
@@ -224,7 +226,7 @@ func (v *view) noteOverride(c candidate, by located) error {
 	case same && !by.Null:
 		v.note(c, fmt.Sprintf("%s is overridden by %s", c.origin(), by.place()), "")
 	case by.Empty && !v.isGiven(*c.option) && (c.Whole == nil || by.Address.String() != c.Whole.String()):
-		return candidate{located: by}.errorf("%s is empty, which removes %s in Helm but not in Compose or Spring; write null, or delete the line", by.path(), c.origin())
+		return candidate{located: by}.refuse(c.option, "%s is empty, which removes %s in Helm but not in Compose or Spring; write null, or delete the line", by.path(), c.origin())
 	case by.Kind == configfile.Placeholder && by.Variable != "" && !v.isGiven(*c.option):
 		return candidate{located: by}.refuse(c.option, "%s is an unresolved placeholder, and replaces %s; resolve it", by.path(), c.origin())
 	default:

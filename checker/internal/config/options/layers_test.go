@@ -25,7 +25,7 @@ func (s scenario) read(args []string) (*Settings, error) {
 		name, selector, _ := strings.Cut(arg, "#")
 		files = append(files, File{Name: name, Text: []byte(s.files[name]), Selector: selector})
 	}
-	settings, _ := Vocabulary{Options: specs.Entry{Name: s.product}.Options()}.Translate(nil)
+	settings, _ := Vocabulary{Options: specs.Entry{Name: s.product}.Options(), product: s.product}.Translate(nil)
 	return settings, settings.ReadFiles(files)
 }
 

@@ -67,6 +67,7 @@ type match struct {
 	negated bool // as in --disable-leader-election
 	certain bool // the name is not generic, or its place shows that it is the lock's
 	other   bool // a word before the name makes it another setting
+	byCall  bool // it is the lease of a lock call, and its name alone would not show that
 }
 
 // A role says how a setting relates to the jobs of a product that has several.

@@ -30,11 +30,12 @@ type Vocabulary struct {
 	defaults          map[string]string // of the flags
 	shared            map[string]string // what --ttl and --job-time set, unless they are the model's own
 	usersModel        bool
+	product           string // the name of the catalogue entry, which chooses the lock calls
 }
 
 // Of returns the vocabulary of a model and its catalogue entry, which may be empty.
 func Of(m *syntax.Model, e specs.Entry) Vocabulary {
-	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: durationRoles(m), defaults: map[string]string{}, usersModel: e.Name == ""}
+	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: durationRoles(m), defaults: map[string]string{}, usersModel: e.Name == "", product: e.Name}
 	if v.usersModel {
 		v.own = paramsAndRates(m)
 	}
@@ -109,11 +110,12 @@ type Settings struct {
 	// LoopOptions holds the given options that [specs.Option.Loop] marks, and those whose value is Untested.
 	LoopOptions map[string]string
 
-	doubts  []doubt
-	flags   map[string]assignment
-	implied map[string]string
-	params  map[string]string // of the request
-	given   map[string]string // the origin of each option in params
+	doubts     []doubt
+	otherLocks []Alternative // of the lock calls that the flags do not stand for
+	flags      map[string]assignment
+	implied    map[string]string
+	params     map[string]string // of the request
+	given      map[string]string // the origin of each option in params
 }
 
 type assignment struct {

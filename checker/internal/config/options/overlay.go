@@ -64,7 +64,7 @@ func (v *view) shadows(d, c candidate) bool {
 func (v *view) rejectUnselectedOverlays() error {
 	values := distinct(v.kept)
 	for _, d := range v.outside {
-		if !d.in.later || v.isGiven(*d.option) || d.Null || !v.inEffect(d.located) {
+		if !d.in.later || d.byCall || v.isGiven(*d.option) || d.Null || !v.inEffect(d.located) {
 			continue
 		}
 		c, isSet := ofOption(values, d.option)

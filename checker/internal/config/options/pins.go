@@ -130,12 +130,13 @@ func (r *reader) applyPins() *reader {
 	}
 	for _, f := range r.files {
 		keys := f.placeKeys()
-		f.confirmed, f.slots = map[*configfile.Key]bool{}, nil
-		f.Settings = slices.DeleteFunc(slices.Clone(f.Settings), func(s configfile.Setting) bool {
-			read, pinned := f.pins[keys[s.Key]]
-			f.confirmed[s.Key] = read
-			return pinned && !read
-		})
+		f.confirmed, f.ignored, f.slots = map[*configfile.Key]bool{}, map[*configfile.Key]bool{}, nil
+		for key, place := range keys {
+			if read, pinned := f.pins[place]; pinned {
+				f.confirmed[key], f.ignored[key] = read, !read
+			}
+		}
+		f.Settings = slices.DeleteFunc(slices.Clone(f.Settings), func(s configfile.Setting) bool { return f.ignored[s.Key] })
 	}
 	pinned := r.newReader(r.files)
 	_ = pinned.findAndSelect() // the selectors were valid for the whole files
@@ -150,7 +151,7 @@ func (r *reader) isRead() func(candidate) bool {
 	}
 	v, err := r.agreedView()
 	return func(c candidate) bool {
-		return c.Setting != nil && read[c.Key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)])
+		return c.Setting != nil && read[c.Key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)] && !v.unread[c.Key])
 	}
 }
 
@@ -226,6 +227,7 @@ func (c candidate) fingerprint(line string) (value string, templated bool) {
 	line = lineComment.ReplaceAllString(line, "")
 	actions := action.FindAllString(line, -1)
 	switch {
+	case c.calculated: // as suites of 0.13.0 have it
 	case c.isValid() && !c.option.Anything && (c.Kind != configfile.Fallback || c.Variable == ""):
 		return cmp.Or(c.duration(), c.Value), false
 	case c.Null || c.Empty:
@@ -276,30 +278,41 @@ func (f *file) placeKeys() map[*configfile.Key]string {
 	}
 	f.keys = map[*configfile.Key]string{}
 	values, collections := map[string]int{}, map[string]int{}
-	for _, s := range f.Settings {
-		var names []string
-		for _, segment := range s.Address.Segments() {
-			if segment.Name != "" && (segment.First == 0 || !isNumber(segment.Name)) {
-				names = append(names, withoutSecret(segment.Name))
-			}
-		}
-		if last := len(names) - 1; f.Code && last > 0 { // the label of "o.ttl = 5" repeats its name
-			names = append(slices.DeleteFunc(slices.Clone(names[:last]), func(name string) bool { return name == names[last] }), names[last])
-		}
-		key := strings.Join(names, ".")
-		if s.Part.Kind != "" {
-			key = cmp.Or(append(s.Part.ResourceNames(), s.Part.Kind)...) + " " + strings.TrimPrefix(key, "spec.template.spec.")
-		}
-		if condition := s.Part.Condition(); condition != "" {
-			key += ", for " + condition
-		}
-		if key += f.conditionsAt(s.Line); s.Kind == configfile.Collection {
-			f.keys[s.Key] = numbered(collections, key+" (all)")
+	for i := range f.Settings {
+		s := &f.Settings[i]
+		if s.Kind == configfile.Collection {
+			f.keys[s.Key] = numbered(collections, f.placeName(s)+f.conditionsAt(s.Line)+" (all)")
 		} else {
-			f.keys[s.Key] = numbered(values, key)
+			f.keys[s.Key] = numbered(values, f.placeName(s)+f.conditionsAt(s.Line))
+		}
+	}
+	for _, call := range f.Locks {
+		if call.Lease != nil {
+			f.keys[call.Lease.Key] = numbered(values, f.placeName(call.Lease)+report.CallPlace+f.conditionsAround(call))
 		}
 	}
 	return f.keys
+}
+
+// placeName returns the name of a setting without the conditions of code or a template.
+func (f *file) placeName(s *configfile.Setting) string {
+	var names []string
+	for _, segment := range s.Address.Segments() {
+		if segment.Name != "" && (segment.First == 0 || !isNumber(segment.Name)) {
+			names = append(names, withoutSecret(segment.Name))
+		}
+	}
+	if last := len(names) - 1; f.Code && last > 0 { // the label of "o.ttl = 5" repeats its name
+		names = append(slices.DeleteFunc(slices.Clone(names[:last]), func(name string) bool { return name == names[last] }), names[last])
+	}
+	key := strings.Join(names, ".")
+	if s.Part.Kind != "" {
+		key = cmp.Or(append(s.Part.ResourceNames(), s.Part.Kind)...) + " " + strings.TrimPrefix(key, "spec.template.spec.")
+	}
+	if condition := s.Part.Condition(); condition != "" {
+		key += ", for " + condition
+	}
+	return key
 }
 
 // withoutSecret replaces a key that is an address, which may hold a password or a token.
@@ -310,11 +323,24 @@ func withoutSecret(name string) string {
 	return name
 }
 
-func (f *file) conditionsAt(line int) string {
+func (f *file) conditionsAt(line int) string { return joinConditions(f.conditionList(line)) }
+
+// conditionsAround leaves out a condition that is the call itself, as in "if r.set(key, ex=5)".
+// The place would otherwise change with its value.
+func (f *file) conditionsAround(call *configfile.LockCall) string {
+	isCall := func(condition string) bool { return strings.Contains(condition, call.Key.Name+"(") }
+	return joinConditions(slices.DeleteFunc(slices.Clone(f.conditionList(call.Line)), isCall))
+}
+
+func (f *file) conditionList(line int) []string {
 	if f.conditions == nil {
 		f.conditions = f.Conditions(f.text)
 	}
-	return strings.Join(append([]string{""}, f.conditions[line]...), ", ")
+	return f.conditions[line]
+}
+
+func joinConditions(conditions []string) string {
+	return strings.Join(append([]string{""}, conditions...), ", ")
 }
 
 // numbered tells the repetitions of a key apart.

@@ -11,7 +11,7 @@ import (
 
 func listOccurrences(t *testing.T, product string, in Folder, files ...File) string {
 	t.Helper()
-	s, _ := Vocabulary{Options: specs.Entry{Name: product}.Options()}.Translate(nil)
+	s, _ := Vocabulary{Options: specs.Entry{Name: product}.Options(), product: product}.Translate(nil)
 	found, _, err := Occurrences(t.Context(), []Reading{{s, files}}, in)
 	if err != nil {
 		t.Fatal(err)
@@ -41,6 +41,10 @@ func TestOccurrences(t *testing.T) {
 			"o.LeaseDuration, if slow&&big = read; o.RetryPeriod, if slow&&big else = read; o.RenewDeadline = read"},
 		{k8s, "a.go", "switch size {\ncase 1:\ncase 2:\n\to.LeaseDuration = time.Hour\n}", "o.LeaseDuration, switch size case 2 = read"},
 		{"redis-py", "a.py", "if key == 'hunter2':\n    r.lock('a', timeout=9)", "r.lock.timeout, if key==sha256:f52fbd32 = read"},
+		{"redis", "a.py", "if slow:\n    if r.set(k, v, nx=True, ex=9):\n        run()", "set.ex, in a lock call, if slow = read"},
+		{"redis", "a.py#a", "def a():\n    r.set(k, v, nx=True, ex=9)\ndef b():\n    r.set(k, v, nx=True, ex=5)", "a.set.ex, in a lock call = read; b.set.ex, in a lock call = 5s"},
+		{"redis-py", "a.py#a", "def a():\n    r.lock(k, 9)\ndef b():\n    r.lock(k, 5 + 1)", "a.r.lock.timeout = read; b.r.lock.timeout = sha256:"},
+		{"redis-py", "a.py", "FileLock(path, timeout=5)\nr.lock(k, 9)", "FileLock.timeout = 5s; r.lock.timeout = read"},
 		{"bullmq", "a.js", "if (slow) o.lockDuration = 9000", "o.lockDuration, if (slow) = read"},
 		{"bullmq", "a.js", "f({...(slow ? {lockDuration: 9000} : {})})", "lockDuration, slow ? = read"},
 

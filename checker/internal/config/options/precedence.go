@@ -15,9 +15,14 @@ import (
 // applyPrecedence drops the settings that another one takes precedence over. What still
 // differs afterwards is a conflict.
 func (v *view) applyPrecedence() {
+	v.selectLocks()
+	v.dropMissingLeases()
+	v.dropOtherLibraries()
 	v.dropConstants()
+	v.dropUnusedLeases()
 	v.dropUnselectedLines()
 	v.dropMergedKeys()
+	v.chooseLease()
 	v.setAside = map[slot]bool{}
 	for _, c := range v.kept {
 		v.setAside[slotOf(c.Part, c.Address)] = true
@@ -61,6 +66,9 @@ func (v *view) dropConstants() {
 	}
 	used, variables := map[use]bool{}, map[variable][]string{} // the units of each variable's values
 	for _, c := range v.named {
+		if _, isSelected := v.leases[c.Key]; c.byCall && (!isSelected || c.isUnpinned()) {
+			continue // the constant stands for it
+		}
 		for _, key := range c.uses() {
 			used[use{key, c.option}] = true
 		}
@@ -70,7 +78,7 @@ func (v *view) dropConstants() {
 	v.drop(isUsed)
 	for _, c := range v.kept {
 		id := variable{c.in, c.option, c.Key.Name}
-		hasKnownValue := c.certain && c.Kind <= configfile.Fallback && c.Binding != configfile.Shadowed
+		hasKnownValue := c.certain && !c.byCall && c.Kind <= configfile.Fallback && c.Binding != configfile.Shadowed
 		if hasKnownValue && !slices.Contains(variables[id], c.unit) {
 			variables[id] = append(variables[id], c.unit)
 		}
@@ -78,7 +86,7 @@ func (v *view) dropConstants() {
 	// A variable that is no constant, such as a parameter, may still have the option's name and a value.
 	v.drop(func(c candidate) bool {
 		units := variables[variable{c.in, c.option, c.Variable}]
-		if c.Kind != configfile.Computed || !slices.Contains(units, "") && !slices.Contains(units, cmp.Or(c.unit, c.option.Unit)) {
+		if c.Kind != configfile.Computed || c.byCall || !slices.Contains(units, "") && !slices.Contains(units, cmp.Or(c.unit, c.option.Unit)) {
 			return false
 		}
 		v.note(c, "", fmt.Sprintf("%s: %s is a variable. The result assumes that it has the value that the file gives it.", c.place(), c.Variable))
@@ -101,8 +109,7 @@ func (v *view) unusedConstants() (all []candidate) {
 			continue
 		}
 		wouldMatter := !v.isGiven(*c.option) && !v.isDefault(c)
-		isSelected := v.selection.hasLine(c) || v.selection.pointsAtKey(c)
-		if wouldMatter && !isSelected {
+		if wouldMatter && !v.isChosen(c) {
 			all = append(all, c)
 		}
 	}

@@ -2,6 +2,7 @@ package options
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"sync"
 
 	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
@@ -18,11 +20,14 @@ import (
 //
 //   - candidate.go finds the settings that have an option's name;
 //   - selection.go, profile.go and layers.go keep those that the user selects and no later file overrides;
-//   - precedence.go drops those that another one takes precedence over;
+//   - precedence.go drops those that another one takes precedence over, and locks.go those that
+//     the lock calls in code do not get;
 //   - this file applies the rest, and conflict.go says how to choose if they disagree;
 //   - overlay.go rejects values that a later file may replace, and gap.go, doubt.go and folder.go
 //     warn of others that may not be the deployed ones;
-//   - alternative.go lists what may be deployed instead, which a SAFE must cover too.
+//   - uncovered.go names the lock calls with another lease, and alternative.go lists those and what
+//     may be deployed instead, which a SAFE must cover too;
+//   - remedy.go finds the flags that a refusal names.
 //
 // These steps only guess what a program reads. In a gate, the pins of pins.go overrule them.
 
@@ -47,9 +52,13 @@ type reader struct {
 	named    []candidate // the product's options, selected or not
 	doubtful []candidate // generic names that may be the product's; see [specs.Option.Beside]
 	mentions []candidate
+	locks    []lock                   // the product's calls, selected or not
 	parents  map[*configfile.Key]bool // of the options
 
-	read map[string]bool // options, by name
+	lookalikes map[string][]candidate // by option; see findLookalikes
+
+	read    map[string]bool // options, by name
+	isTrial bool            // only its refusal matters; see withAllFlags
 }
 
 func (s *Settings) newReader(files []*file) *reader {
@@ -60,7 +69,7 @@ func (s *Settings) newReader(files []*file) *reader {
 		platforms:  namesIn(files, configfile.Outline.Platforms, noPlatform),
 		vocabulary: newLikeness(specs.Option{}, wanted).product, sites: map[*configfile.Key]site{}, namespaces: map[string]string{},
 		variables: sync.OnceValue(func() variables { return indexVariables(files) }),
-		parents:   map[*configfile.Key]bool{}, read: map[string]bool{},
+		parents:   map[*configfile.Key]bool{}, read: map[string]bool{}, lookalikes: map[string][]candidate{},
 	}
 }
 
@@ -91,26 +100,12 @@ func (s *Settings) ReadFiles(given []File) error {
 	if err != nil {
 		return err
 	}
-	v, err := r.agreedView()
+	request := s.withFlags(nil)
+	v, unset, err := r.readValues()
 	if err != nil {
-		return err
+		return r.withAllFlags(err, request)
 	}
-	if err := r.apply(v); err != nil {
-		return err
-	}
-	if err := r.reportMentions(v); err != nil {
-		return err
-	}
-	unset := slices.DeleteFunc(slices.Clone(r.wanted), r.isSet)
-	if err := r.rejectLookalikes(v, unset); err != nil {
-		return err
-	}
-	if found := r.readLenient(v); !found && !v.reverts && !slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return r.read[o.Name] && isSetting(o) }) {
-		return r.noOptions()
-	}
-	if err := r.reportOtherDurations(v, unset); err != nil {
-		return err
-	}
+
 	r.reportUnread(v)
 	if slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return isSetting(o) && !r.isGiven(o) }) {
 		v.doubtLoadedFiles()
@@ -121,7 +116,38 @@ func (s *Settings) ReadFiles(given []File) error {
 	if s.Options != nil {
 		r.reportDefaults(unset)
 	}
-	return nil
+	return v.reportLocks()
+}
+
+// readValues applies the files' values, or refuses them. It returns the options that keep their defaults.
+func (r *reader) readValues() (v *view, unset []specs.Option, err error) {
+	if v, err = r.agreedView(); err != nil {
+		return nil, nil, err
+	}
+	if err := r.apply(v); err != nil {
+		return nil, nil, err
+	}
+	if err := v.requireLease(); err != nil {
+		return nil, nil, err
+	}
+	if err := r.reportMentions(v); err != nil {
+		return nil, nil, err
+	}
+	unset = slices.DeleteFunc(slices.Clone(r.wanted), r.isSet)
+	if err := r.rejectLookalikes(v, unset); err != nil {
+		return nil, nil, err
+	}
+	hasSetting := slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return r.read[o.Name] && isSetting(o) })
+	if r.isTrial && hasSetting && !r.usersModel { // nothing below can refuse the files
+		return v, unset, nil
+	}
+	hasLenient := r.readLenient(v)
+	if !hasLenient && !hasSetting && !v.reverts {
+		if err := r.noOptions(v); err != nil {
+			return nil, nil, err
+		}
+	}
+	return v, unset, r.reportOtherDurations(v, unset)
 }
 
 func (r *reader) apply(v *view) error {
@@ -139,6 +165,7 @@ func (r *reader) apply(v *view) error {
 	}
 	for _, c := range values {
 		if err := r.add(c); err != nil {
+			v.withOtherLocks(err, c)
 			return err
 		}
 		r.read[c.option.Name] = true
@@ -165,9 +192,9 @@ func (r *reader) apply(v *view) error {
 	return nil
 }
 
-func (r *reader) add(c candidate) error {
+func (r *reader) add(c candidate) *report.SourceError {
 	o, place := *c.option, c.place()+": "+c.keyName()
-	if r.overridden(o, place) {
+	if r.overridden(c, place) {
 		return nil
 	}
 	known := c.Kind == configfile.Literal || c.Kind == configfile.Call
@@ -191,8 +218,10 @@ func (r *reader) add(c candidate) error {
 	m := c.meaning()
 	if m.err != nil && c.isRequired() { // it may be turned on elsewhere
 		return c.refuse(c.option, "%s: %w; turn it on", c.keyName(), m.err)
+	} else if errors.Is(m.err, errNoUnit) && isNumber(m.value) {
+		return c.refuse(c.option, "%s is a number whose unit only your program knows; write a unit if it accepts one", c.keyName())
 	} else if m.err != nil {
-		return c.errorf("%s: %w", c.keyName(), m.err)
+		return c.refuse(c.option, "%s: %w; correct it", c.keyName(), m.err)
 	}
 	origin := c.origin() + c.provenance()
 	r.assign(m.flags, origin, true) // apply has ruled out conflicts
@@ -229,7 +258,11 @@ func (s *Settings) isGiven(o specs.Option) bool {
 }
 
 // overridden reports whether the request sets the option, and echoes that.
-func (s *Settings) overridden(o specs.Option, place string) bool {
+func (s *Settings) overridden(c candidate, place string) bool {
+	o := *c.option
+	if _, special := o.Values[c.Value]; special { // a leaseTime of -1 does not turn renewal off
+		o.Sets = nil
+	}
 	if origin, ok := s.given[o.Name]; ok {
 		s.Echo = append(s.Echo, place+" is overridden by "+origin)
 		return true
@@ -259,25 +292,53 @@ func (r *reader) isSet(o specs.Option) bool {
 }
 
 func (r *reader) rejectLookalikes(v *view, unset []specs.Option) error {
+	r.findLookalikes(unset)
+	var first *candidate
+	for i, o := range unset {
+		n := slices.IndexFunc(r.lookalikes[o.Name], func(c candidate) bool { return v.includes(c) && !v.isOtherServicesVariable(c) })
+		if n < 0 {
+			continue
+		}
+		c := r.lookalikes[o.Name][n]
+		c.option = &unset[i]
+		if first == nil || r.precedes(c.located, first.located) {
+			first = &c
+		}
+	}
+	if first == nil {
+		return nil
+	}
+	o := first.option
+	first.option = nil // its value may be a secret
+	return first.refuse(o, "%s resembles %s but cannot be read as it; correct the name", phrase.Quote(first.Key.Name), o.Name)
+}
+
+func (r *reader) precedes(a, b located) bool {
+	return cmp.Or(slices.Index(r.files, a.in)-slices.Index(r.files, b.in), a.Line-b.Line) < 0
+}
+
+// findLookalikes fills in the settings that resemble some options. It visits the files only for
+// new ones, because a refusal reads them again for each flag that it names.
+func (r *reader) findLookalikes(options []specs.Option) {
 	var likenesses []likeness
-	for _, o := range unset {
-		likenesses = append(likenesses, newLikeness(o, r.wanted))
+	for _, o := range options {
+		if _, known := r.lookalikes[o.Name]; !known {
+			r.lookalikes[o.Name] = nil
+			likenesses = append(likenesses, newLikeness(o, r.wanted))
+		}
 	}
 	if likenesses == nil {
-		return nil
+		return
 	}
 	accounted := r.accounted()
 	for c := range r.candidates {
+		besideOptions := c.Key.Parent != nil && r.parents[c.Key.Parent]
 		for _, l := range likenesses {
-			o := l.option
-			besideOptions := c.Key.Parent != nil && r.parents[c.Key.Parent]
-			isLookalike := !accounted[c.Key] && l.resembles(c, besideOptions)
-			if isLookalike && v.includes(c) && !v.isOtherServicesVariable(c) {
-				return c.refuse(&o, "%s resembles %s but cannot be read as it; correct the name", phrase.Quote(c.Key.Name), o.Name)
+			if !accounted[c.Key] && l.resembles(c, besideOptions) {
+				r.lookalikes[l.option.Name] = append(r.lookalikes[l.option.Name], c)
 			}
 		}
 	}
-	return nil
 }
 
 // accounted returns the keys that are options, or that give one its value.
@@ -330,6 +391,8 @@ func (r *reader) reportDefaults(unset []specs.Option) {
 	for _, f := range r.files {
 		if f.Include > 0 {
 			r.addCaveat("assumed", fmt.Sprintf("%s:%d includes settings that were not followed. The result assumes that they do not set %s.", f.name, f.Include, phrase.Or(missing)))
+		} else if slices.ContainsFunc(r.locks, func(l lock) bool { return l.in == f }) {
+			r.Echo = append(r.Echo, f.name+" is code, of which only the lock calls and the values beside an option's name are read")
 		} else if f.Code {
 			r.Echo = append(r.Echo, f.name+" is code, of which only the values beside an option's name are read")
 		}
@@ -382,28 +445,4 @@ func (r *reader) fileLabels() string {
 		labels = append(labels, f.label())
 	}
 	return strings.Join(labels, ", ")
-}
-
-func (r *reader) noOptions() error {
-	path := r.fileLabels()
-	if slices.ContainsFunc(r.files, func(f *file) bool { return len(f.pins) > 0 }) {
-		return fmt.Errorf("%s: no option is pinned as read", path)
-	}
-	var names []string
-	hint := ""
-	for _, o := range r.wanted {
-		if isSetting(o) {
-			names = append(names, o.Name)
-		}
-		if o.Generic && o.OnlyUnder == nil && hint == "" {
-			hint = fmt.Sprintf(" (%s counts at the top level or under %s)", o.Name, phrase.Or(sections(o)))
-		}
-	}
-	if names == nil {
-		return fmt.Errorf("%s: the model has no durations to read", path)
-	}
-	if hint != "" {
-		hint += "; to read it elsewhere, name its parent after the file, as FILE#PATH"
-	}
-	return fmt.Errorf("%s: no option found; looked for %s%s", path, phrase.Or(names), hint)
 }

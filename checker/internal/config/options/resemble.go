@@ -16,11 +16,15 @@ var timeWords = strings.Fields("time timeout duration period interval deadline t
 // A likeness recognizes keys that are no name of an option, but may be meant as one.
 type likeness struct {
 	option  specs.Option
-	product []string // the words in all of the product's names
+	product []string            // the words in all of the product's names
+	stems   map[string][]string // the words that are not vague, in each of the option's names
 }
 
 func newLikeness(o specs.Option, all []specs.Option) likeness {
-	l := likeness{option: o}
+	l := likeness{option: o, stems: map[string][]string{}}
+	for _, name := range o.Names() {
+		l.stems[name] = slices.DeleteFunc(splitWords(name), l.isVague)
+	}
 	for _, other := range all {
 		for _, name := range other.Names() {
 			l.product = append(l.product, splitWords(name)...)
@@ -121,16 +125,21 @@ func misspells(words []string, name string) bool {
 	return false
 }
 
+// isVague reports whether a word could be in the name of any of the lock's durations.
+func (l likeness) isVague(word string) bool {
+	return slices.Contains(timeWords, word) || slices.Contains(neutral, word) || unitWords[word] != "" || concernsLock(l.option, word)
+}
+
 // paraphrases reports whether the words end in the name with other words for a duration,
 // as renewInterval does for renewDeadline. Unless the key is near the lock's other
 // settings, the words themselves must mention the lock.
 func (l likeness) paraphrases(words []string, name string, near bool) bool {
-	vague := func(word string) bool {
-		return slices.Contains(timeWords, word) || slices.Contains(neutral, word) || unitWords[word] != "" || concernsLock(l.option, word)
+	stem := l.stems[name]
+	if len(stem) > 0 && !slices.Contains(words, stem[0]) { // true of most keys, and cheap to see
+		return false
 	}
-	stem := slices.DeleteFunc(splitWords(name), vague)
 	start := len(words)
-	for start > 0 && (vague(words[start-1]) || len(stem) > 0 && slices.Contains(l.product, words[start-1])) {
+	for start > 0 && (l.isVague(words[start-1]) || len(stem) > 0 && slices.Contains(l.product, words[start-1])) {
 		start--
 	}
 	tail := words[start:]

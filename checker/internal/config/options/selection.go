@@ -139,6 +139,9 @@ func (s *selection) matchesAny(text string) bool {
 					return true
 				}
 			}
+			if sel.text == text && slices.ContainsFunc(f.Locks, func(call *configfile.LockCall) bool { return sel.matches(&call.Setting) }) {
+				return true
+			}
 		}
 	}
 	return false
@@ -199,6 +202,9 @@ func (r *reader) findAndSelect() error {
 	if err := r.find(r.selection.pointsAt); err != nil {
 		return err
 	}
+	if err := r.findLocks(); err != nil {
+		return err
+	}
 	r.narrow(&r.selection)
 	for _, f := range r.files {
 		for _, sel := range r.selection.selectors[f] {
@@ -215,7 +221,9 @@ func (r *reader) findAndSelect() error {
 func (r *reader) validate(f *file, sel selector) error {
 	switch {
 	case sel.line > 0:
-		if !slices.ContainsFunc(r.named, func(c candidate) bool { return c.in == f && c.Line == sel.line }) {
+		hasOption := slices.ContainsFunc(r.named, func(c candidate) bool { return c.in == f && c.Line == sel.line })
+		hasLock := slices.ContainsFunc(r.locks, func(l lock) bool { return l.in == f && l.Line == sel.line })
+		if !hasOption && !hasLock {
 			return fmt.Errorf("line %d sets no option", sel.line)
 		}
 		return nil

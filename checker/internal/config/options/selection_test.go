@@ -112,7 +112,7 @@ func TestSuggestionsSettleConflicts(t *testing.T) {
 		one(k8s, "a.env", "A_LEASE_DURATION=20s\nA_RETRY_PERIOD=1s\nB_LEASE_DURATION=30s", "a.env#A: --lease-duration 20s --retry-period 1s | a.env#B: --lease-duration 30s"),
 		one(k8s, "a.go", "func (s *S) fast() {\n\trun(C{LeaseDuration: time.Second})\n}\nfunc slow() {\n\trun(C{LeaseDuration: time.Hour})\n}", "a.go#fast: --lease-duration 1s | a.go#slow: --lease-duration 1h"),
 		one("bullmq", "a.ts", "const mail = new Worker(q, f, {\n  lockDuration: 1000,\n})\nconst video = new Worker(q, f, {lockDuration: 9000})", "a.ts#mail: --ttl 1s | a.ts#video: --ttl 9s"),
-		one("redis-py", "a.py", "def a():\n    r.lock('a', timeout=5)\ndef b():\n    r.lock('b', timeout=9)", "a.py#a: --ttl 5s | a.py#b: --ttl 9s"),
+		one("kazoo", "a.py", "def a():\n    KazooClient(a, timeout=5)\ndef b():\n    KazooClient(b, timeout=9)", "a.py#a: --session-timeout 5s | a.py#b: --session-timeout 9s"),
 		one("redisson", "a.yml", "a: {lockWatchdogTimeout: 9000}\nlock: {leaseTime: 5s}", "a.yml#a: --ttl 9s | a.yml#lock: --renewal off --ttl 5s"),
 		one("shedlock-jdbc", "A.java", "class A {\n"+job("daily report", "1h")+job("mail", "1m")+"  Object p = b.usingDbTime();\n}",
 			"A.java#daily report: --clock database --lock-at-most-for 1h | A.java#mail: --clock database --lock-at-most-for 1m"),

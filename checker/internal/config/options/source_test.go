@@ -31,6 +31,9 @@ func TestWriteBack(t *testing.T) {
 		one("bullmq", "a.json", `{"lockDuration": 9000}`, "a.json:1:18 lockDuration 9000 ms -> 5400000"),
 		one("redisson", "A.java", "l.tryLock(9, 9L, SECONDS);", "A.java:1:14 leaseTime 9L, SECONDS -> 5400L, SECONDS"),
 		one("redisson", "a.properties", "lockWatchdogTimeout=${t.ms}\nt.ms=9000", "a.properties:2:6 ms 9000 ms -> 5400000"),
+		one("node-redlock", "a.js", "redlock.acquire(keys, (60 - 5) * 1000)", "a.js:1:23 acquire.duration (60 - 5) * 1000 ms -> 5400000"),
+		one("redislock", "a.go", "l.Obtain(ctx, key, 9*time.Second, nil)", "a.go:1:20 Obtain.ttl 9*time.Second ns -> 5400*time.Second"),
+		one("redis", "a.js", "r.set(key, token, 'NX', 'EX', '9')", "a.js:1:32 set.EX 9 s -> 5400"),
 		one("redis-py", "a.py", "r.lock('9', 9)", "a.py:1:13 lock.timeout 9 s -> 5400"),
 		one("shedlock-jdbc", "A.java", `@SchedulerLock(name = "a", lockAtMostFor = "PT45S")`, "A.java:1:45 lockAtMostFor PT45S ms -> PT1H30M"),
 		one("shedlock-jdbc", "a.yml", "lock-at-most-for: ${LIMIT:5m}", "a.yml:1:27 lock-at-most-for 5m ms -> 90m"),
@@ -108,6 +111,7 @@ func FuzzReadFiles(f *testing.F) {
 	f.Add(deployment("a", "{name: m, args: [--leader-elect, --lease-duration, 20s]}"), "- {op: remove, path: /spec/template/spec/containers/0/args/2}\n- {$patch: delete}", "a")
 	f.Add("services: {a: {image: p, environment: [PATRONI_TTL=${T:-5}]}, b: {image: p}}", "spring.profiles: {include: a, group: {a: [b]}}\n"+onKubernetes, "a")
 	f.Add("consul: {host: a}\nttl: 30\nuse_proxies: true", "o := {LockDelay: 0, MonitorRetries: 3, MonitorRetryTime: f()}", "consul")
+	f.Add("import org.redisson.api.RLock\nfun a(l: RLock) {\n  l.lock(9, SECONDS)\n}\nfun b(l: RLock) {\n  l.lock()\n}", "lockWatchdogTimeout=5000", "b")
 	f.Fuzz(func(t *testing.T, a, b, selector string) {
 		for _, names := range [][2]string{{"a.yml", "b.yml"}, {"a.kt", "b.properties"}, {"a.go", "b.rb"}} {
 			for _, product := range []string{"k8s-lease", "redisson", "shedlock-jdbc", "sqs", "patroni", "consul-go"} {

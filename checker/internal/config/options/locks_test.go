@@ -1,0 +1,331 @@
+package options
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
+)
+
+const (
+	pythonClient = "import redis\nr = redis.Redis()\n"
+	nodeClient   = "import Redis from 'ioredis'\nconst r = new Redis()\n"
+	goClient     = "import \"github.com/redis/go-redis/v9\"\nvar r *redis.Client\n"
+	never        = " | never expires, so a crash leaves it stuck | row-lease --expiry never"
+	mayNever     = " | unless it goes through a wrapper"
+	hidden       = " | has arguments that lockcheck cannot see"
+)
+
+func redisPy(text, want string) scenario     { return one("redis-py", "a.py", text, want) }
+func nodeRedlock(text, want string) scenario { return one("node-redlock", "a.ts", text, want) }
+func laravel(text, want string) scenario     { return one("laravel", "a.php", "<?php "+text, want) }
+
+func redisson(text, want string) scenario {
+	return one("redisson", "A.java", "import org.redisson.api.*;\n"+text, want)
+}
+
+// leaseCalls has each entry of the catalogue that is a lock, and each way to give its lease.
+var leaseCalls = []scenario{
+	redisPy("r.lock('a', 9)", "--ttl 9s"),
+	redisPy("from redis.lock import Lock as Lock\nLock(r, 'a', 9)", "--ttl 9s | a.py:2: Lock.timeout 9"),
+	redisPy("r.lock(f("+strings.Repeat("a, ", 30)+"), 9)", "--ttl 9s"),
+
+	laravel("Cache::store('redis')->lock('a', seconds: 9);", "--ttl 9s"),
+	laravel("return [(new WithoutOverlapping($id))->releaseAfter(5)->expireAfter(60 * 3)->shared()];", "--ttl 180s"),
+	laravel("return [new WithoutOverlapping($id, 5, 9)];", "--ttl 9s"),
+	laravel("return [new WithoutOverlapping($id, 5, 7)->expireAfter(9)];", "--ttl 9s"),
+	laravel("Cache::withoutOverlapping('a', fn () => run(), lockFor: 9);", "--ttl 9s"),
+	one("symfony", "a.php", "<?php $factory->createLock('a', 9);", "--ttl 9s"),
+	one("redlock-rb", "a.rb", "manager.lock('a', 9000)", "--ttl 9s"),
+
+	redisson("l.lockInterruptibly(9, TimeUnit.SECONDS);", "--renewal off --ttl 9s"),
+	redisson("l.tryLockAndGetToken(1, 9, TimeUnit.MINUTES);", "--renewal off --ttl 9m"),
+	one("shedlock-redis", "A.java", `@SchedulerLock(name = "a", lockAtMostForString = "PT9S")`, "--ttl 9s"),
+	one("shedlock-jdbc", "A.kt", "import shedlock.core.*\nrun(LockConfiguration(now(), \"a\", Duration.ofMinutes(9), Duration.ZERO))", "--lock-at-most-for 9m | lockAtLeastFor, is not read"),
+
+	nodeRedlock("await locks.acquire(['a', b], 9000, {retryCount: 0})", "--ttl 9000ms | !leaves out"),
+	nodeRedlock("const TTL = 9 * 1000\nawait this.redlock?.lock(key, TTL)", "--ttl 9000ms | (from TTL on line 1)"),
+	nodeRedlock("await redlock.using<Order>(keys, 9000, async (signal) => { f(1, 2) })", "--ttl 9000ms | using: it renews the lock, which the check leaves out"),
+	nodeRedlock("const lock = await redlock.acquire(keys, 9000)\nawait lock.extend(100)", "--ttl 9000ms | a.ts:2 may renew the lock"),
+	nodeRedlock("const MARGIN = 2 + 3\nredlock.acquire(keys, (10 * 60 - MARGIN - 1) * 1000 + 1)", "--ttl 594001ms"),
+	nodeRedlock("redlock.acquire(keys, 30 * 24 * 3600 * 1000)", "--ttl 2592000000ms"),
+	redisPy("LIMIT = 60\nr.lock('a', timeout=LIMIT + 5)", "--ttl 1m5s"),
+	one("node-redlock", "stdin", "import Redlock from \"redlock\";\nredlock.acquire(keys, 9000)", "--ttl 9000ms"),
+
+	one("redsync", "a.go", "rs.NewMutex(name, redsync.WithTries(1), redsync.WithExpiry(9*time.Second))", "--ttl 9s"),
+	one("redsync", "a.go", "rs.NewMutex(name, redsync.SetExpiry(time.Minute))", "--ttl 1m"),
+	one("redislock", "a.go", "locker.Obtain(ctx, key, 9*time.Second, nil)", "--ttl 9s"),
+	one("redislock", "a.go", "redislock.Obtain(ctx, client, key, time.Minute, &redislock.Options{RetryStrategy: s})", "--ttl 1m"),
+	one("redislock", "a.go", "locker.Obtain(ctx, key, 30, nil)", "--ttl 30ns"), // as Go reads it
+
+	one("redis", "a.py", "r.set(key, token, nx=True, ex=9)", "--ttl 9s"),
+	one("redis", "a.py", "r.set(key, token, ex=None, px=9000, nx=True)", "--ttl 9000ms"),
+	one("redis", "a.py", "r.set(key, token, timedelta(minutes=9), nx=True)", "--ttl 9m"),
+	one("redis", "a.py", "r.execute_command('SET', key, token, 'NX', 'PX', 9000)", "--ttl 9000ms"),
+	one("redis", "a.js", "r.set(key, token, 'px', 9000, 'nx')", "--ttl 9000ms"),
+	one("redis", "a.js", "r.set(key, token, ['NX', 'EX'], '9')", "--ttl 9s"),
+	one("redis", "a.js", "const EX = 9\nr.set(key, token, {NX: true, EX})", "--ttl 9s"),
+	one("redis", "a.js", "const options = {nx: true, ex: 9}\nr.set(key, token, options)", "--ttl 9s"),
+	one("redis", "a.js", "r.set(key, token, {condition: 'NX', expiration: {type: 'PX', value: 9000}})", "--ttl 9000ms"),
+	one("redis", "a.js", "r.set(key, token, {NX: true, PX: 9000, ...more})", "--ttl 9000ms | a later spread may replace"),
+	one("redis", "a.js", "r.sendCommand(['SET', key, token, 'NX', 'EX', '9'])", "--ttl 9s"),
+	one("redis", "a.go", "r.SetNX(ctx, key, token, 9*time.Second).Result()", "--ttl 9s"),
+	one("redis", "a.go", "import \"github.com/go-redis/redis\"\nr.SetNX(key, token, time.Minute)", "--ttl 1m"),
+	one("redis", "a.go", "r.SetArgs(ctx, key, token, redis.SetArgs{Mode: \"NX\", TTL: time.Minute})", "--ttl 1m"),
+	one("redis", "a.go", "const ttl = time.Minute\nconn.Do(\"SET\", key, token, \"NX\", \"EX\", int(ttl.Seconds()))", "--ttl 1m"),
+	one("redis", "a.go", "const ttl = time.Minute\nconn.Do(\"SET\", key, token, \"PX\", int64(ttl/time.Millisecond), \"NX\")", "--ttl 1m"),
+}
+
+// callsWithoutLease has each meaning of a missing lease, and each reason to doubt that it is missing.
+var callsWithoutLease = []scenario{
+	redisPy(pythonClient+"r.lock('a', blocking_timeout=5)", "a.py:3:"+never+" | with --lock_timeout"),
+	redisPy(pythonClient+"r.lock('a', timeout=None)", "a.py:3:"+never),
+	redisPy(pythonClient+"NO_LIMIT = 0\nr.lock('a', NO_LIMIT)", "a.py:4:"+never),
+	redisPy("from redis.asyncio import Redis\nasync def f(r: Redis):\n    r.lock('a')", "a.py:3: the lock in f"+never),
+	redisPy("import redis as kv\nclass A:\n    def __init__(self):\n        self.r = kv.from_url(u)\n    def f(self):\n        self.r.lock('a')", "a.py:6:"+never),
+	redisPy("from redis import lock\nlock.Lock(r, 'a')", "a.py:2:"+never),
+	laravel("use Illuminate\\Support\\Facades\\{Cache, DB};\nCache::lock('a')->get();", "a.php:2:"+never),
+	laravel("return \\Cache::lock('a', 0);", "a.php:1:"+never),
+	laravel("return [(new WithoutOverlapping('a'))->releaseAfter(60)];", "a.php:1:"+never),
+	one("redis", "a.py", pythonClient+"r.setnx(key, token)", "a.py:3:"+never+" | with --PX"),
+	one("redis", "a.js", nodeClient+"r.set(key, token, 'NX')", "a.js:3:"+never),
+	one("redis", "a.js", "const {createClient} = require('redis')\nconst r = await createClient().connect()\nr.setNX(key, token)", "a.js:3:"+never),
+	one("redis", "a.go", goClient+"func f() { r.SetNX(ctx, key, token, 0) }", "a.go:3:"+never),
+	one("redis", "a.go", goClient+"type S struct {\n\tredis *redis.Client\n}\nfunc (s *S) f() { s.redis.SetNX(ctx, key, token, 0) }", "a.go:6:"+never),
+
+	// The file must show whose the receiver is.
+	redisPy("from app import redis\nredis.lock('a')", "a.py:2:"+mayNever),
+	redisPy("from app import Redis\nRedis().lock('a')", "a.py:2:"+mayNever),
+	redisPy(pythonClient+"def f(r):\n    r.lock('a')", "a.py:4:"+mayNever),
+	redisPy(pythonClient+"if test:\n    r = Fake()\nr.lock('a')", "a.py:5:"+mayNever),
+	redisPy(pythonClient+"if test: r = Fake()\nr.lock('a')", "a.py:4:"+mayNever),
+	redisPy(pythonClient+"def f():\n    global r\n    r = Fake()\nr.lock('a')", "a.py:6:"+mayNever),
+	redisPy("import redis\ndef f():\n    r = redis.Redis()\ndef g():\n    r.lock('a')", "a.py:5:"+mayNever),
+	redisPy("import redis\nr = Tenant(redis.Redis())\nr.lock('a')", "a.py:3:"+mayNever),
+	redisPy("a = b\nb = a\na.lock('a')", "a.py:3:"+mayNever),
+	laravel("use App\\Cache;\nCache::lock('a');", "a.php:2:"+mayNever),
+	one("redis", "a.js", "import redis from './redis'\nredis.setnx(key, token)", "a.js:2:"+mayNever),
+
+	// Every argument must be visible.
+	redisPy(pythonClient+"r.lock('a', **options)", "a.py:3:"+hidden),
+	redisPy(pythonClient+"r.lock(*args)", "a.py:3:"+hidden),
+	redisPy(pythonClient+"r.lock('a', lock_class=Timed)", "a.py:3:"+hidden),
+	one("redis", "a.py", pythonClient+"r.set(key, token, nx=True, exat=end)", "a.py:3:"+hidden),
+	one("redis", "a.js", nodeClient+"r.set(key, token, unit, n, 'NX')", "a.js:3:"+hidden),
+	one("redis", "a.js", nodeClient+"r.set(key, token, {NX: true, ...more})", "a.js:3:"+hidden),
+	one("redis", "a.js", nodeClient+"r.set(key, token, {condition: 'NX', expiration: limit})", "a.js:3:"+hidden),
+	one("redis", "a.js", nodeClient+"const o = {NX: true}\nadd(o)\nr.set(key, token, o)", "a.js:5:"+hidden),
+	one("redis", "a.go", goClient+"r.SetArgs(ctx, key, token, redis.SetArgs{Mode: \"NX\", ExpireAt: end})", "a.go:3:"+hidden),
+	one("redsync", "a.go", "redsync.New(pool).NewMutex(name, options...)", "a.go:1:"+hidden),
+	one("redsync", "a.go", "redsync.New(pool).NewMutex(name, expiry)", "a.go:1:"+hidden),
+
+	// No later call may set an expiry.
+	one("redis", "a.py", pythonClient+"r.setnx(key, token)\nr.expire(key, 9)", "a.py:3: | line 4 may set one"),
+	one("redis", "a.go", goClient+"r.SetNX(ctx, key, token, 0)\nr.Do(ctx, \"PEXPIRE\", key, 9)", "a.go:3: | line 4 may set one"),
+	redisPy(pythonClient+"l = r.lock('a')\nl.timeout = 9", "a.py:3: | line 4 may set one"),
+	laravel("$m = new WithoutOverlapping('a');\n$m->expireAfter(9);", "a.php:1: | line 2 may set one"),
+	laravel("return new WithoutOverlapping('a');", "a.php:1: | other code may set one"),
+	laravel("return [new WithoutOverlapping('a'),\n(new WithoutOverlapping('b'))->expireAfter(9)];", "?a.php:1: this lock never expires"),
+
+	// A default is checked only if no other file can set it.
+	one("redsync", "a.go", "import \"github.com/go-redsync/redsync/v4\"\nrs := redsync.New(pool)\nrs.NewMutex(name, redsync.WithTries(1))", " | a.go:3: this lock has no WithExpiry, so it gets the default"),
+	one("redsync", "a.go", "import \"github.com/go-redsync/redsync/v4\"\nlocks.NewMutex(name)", "a.go:2: | does not show whose NewMutex | with --expiry"),
+	redisson("RLock l = find();\nl.tryLock(5, TimeUnit.SECONDS);", "A.java:3: | it is renewed | with --lockWatchdogTimeout"),
+	redisson("RReadWriteLock rw = find();\nLock l = rw.writeLock();\nl.lock();", "A.java:4: | it is renewed"),
+	redisson("var l = redissonClient.getFairLock(name);\nl.lock();", "A.java:3: | it is renewed"),
+	redisson("l.tryLock(0, -1, TimeUnit.SECONDS);", " | A.java:2: this lock has no leaseTime, so it is renewed"),
+	redisson("RLock l = find();\nl.lock();\nredisson.setRetryAttempts(3);", " | A.java:3: this lock has no leaseTime"),
+	redisson("RLock l = find();\nl.lock(5, limits.get());", "A.java:3: lock.leaseTime is computed"),
+	redisson("RLock l = find();\nl.lock();\nc.setLockWatchdogTimeout(9000);", "--ttl 9s | !caveat"),
+	one("shedlock-jdbc", "A.java", `@SchedulerLock(name = "a", lockAtLeastFor = "1m")`, "A.java:1: the job a has no lockAtMostFor | with --lockAtMostFor"),
+}
+
+func TestLockCalls(t *testing.T) {
+	for _, s := range slices.Concat(leaseCalls, callsWithoutLease) {
+		s.check(t)
+	}
+}
+
+func TestEveryCallHasASample(t *testing.T) {
+	found := map[*specs.Call]bool{}
+	for _, s := range slices.Concat(leaseCalls, callsWithoutLease) {
+		f, err := File{Name: s.args, Text: []byte(s.files[s.args])}.parse()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, call := range f.Locks {
+			found[call.Spec] = true
+		}
+	}
+	for _, call := range specs.Calls() {
+		if !found[call] && !call.Session {
+			t.Errorf("no sample has %v of %v in %v", call.Names, call.Entries, call.Languages)
+		}
+	}
+}
+
+func TestCallsThatAreNoLock(t *testing.T) {
+	const none = ": no option found"
+	for _, s := range []scenario{
+		redisson("Lock l = new ReentrantLock();\nl.lock();", "A.java"+none),
+		redisson("helper.tryLock(key);", "A.java"+none),
+		one("redisson", "A.java", "l.lock();", "A.java"+none),
+		redisPy("import portalocker\nportalocker.lock(file)", "a.py"+none),
+		redisPy("from threading import Lock\nLock(a, b)\nself.lock('a')", "a.py"+none),
+		nodeRedlock("semaphore.acquire(1, 5)", "a.ts"+none),
+		nodeRedlock("import 'redlock'\nconst s = new Semaphore(3)\ns.acquire(1, 5)", "a.ts"+none),
+		nodeRedlock("import 'redlock'\nqueue.acquire(['a'], () => run())", "a.ts"+none),
+		one("redislock", "a.go", "pool.Obtain(ctx, key, time.Second, wait)", "a.go"+none),
+		laravel("Cache::get('a');\nDB::table('a')->lock('for update');", "a.php"+none),
+		one("redis", "a.py", "r.set(key, value, ex=9)\nr.set(key, value, nx=False, ex=9)", "a.py"+none),
+		one("redis", "a.go", "const ttl = 1500 * time.Millisecond\nc.Do(\"SET\", k, v, \"NX\", \"EX\", int(ttl/time.Second))", "a.go:2: Do.EX is computed"),
+		one("redis", "a.go", "const ttl = time.Minute\nc.Do(\"SET\", k, v, \"NX\", \"PX\", int(ttl/time.Second))", "a.go:2: Do.PX is computed"),
+
+		nodeRedlock("let margin = 5\nredlock.acquire(keys, 9000 - margin)", "a.ts:2: acquire.duration is computed"),
+		nodeRedlock("const A = B + 1, B = A + 1\nredlock.acquire(keys, A)", "a.ts:2: acquire.duration is computed"),
+		nodeRedlock("redlock.acquire(keys, 5 - 9)", "a.ts:1: acquire.duration is computed"),
+		nodeRedlock("redlock.acquire(keys, '5' + 9000)", "a.ts:1: acquire.duration is computed"),
+
+		// SET NX is a lock only in a file without another.
+		one("redis", "a.py", "r.set(seen, 1, nx=True, ex=9)\nr.lock('a', 5)", "a.py"+none+" | for the lock at a.py:2, check redis-py"),
+		redisPy("r.set(seen, 1, nx=True, ex=9)\nr.lock('a', 5)", "--ttl 5s | !caveat"),
+	} {
+		s.check(t)
+	}
+}
+
+func TestValuesThatAreNoLease(t *testing.T) {
+	const fileLock = "FileLock(path, timeout=120)\n"
+	for _, s := range []scenario{
+		redisPy(fileLock+"r.lock('a', 9)", "--ttl 9s | a.py:1: FileLock.timeout is not the lease"),
+		redisPy(pythonClient+fileLock+"r.lock('a')", "a.py:4:"+never),
+		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nFileLock(path, LOCK_TIMEOUT)\nr.lock('a')", "a.py:5:"+never),
+		redisPy(fileLock+"def f(timeout):\n    r.lock('a', timeout=timeout)", "a.py:3: lock.timeout is computed"),
+		redisPy("import portalocker\nportalocker.lock(file, 2)\nr.lock('a', 9)", "--ttl 9s"),
+		redisPy("LOCK_TIMEOUT = 5\nr.lock('a', 9, blocking_timeout=LOCK_TIMEOUT)", "--ttl 9s | LOCK_TIMEOUT 5 is the lease of no lock call"),
+		nodeRedlock("await redlock.acquire(keys, 9000)\nlog({lockDuration: now() - start})", "--ttl 9000ms"),
+
+		// These may reach the lock, or there is no call to say otherwise.
+		redisPy(fileLock, "--ttl 2m"),
+		redisPy("def my_lock(name, timeout):\n    return r.lock(name, timeout=timeout)\nmy_lock('a', timeout=9)", "--ttl 9s | timeout is a variable"),
+		redisPy("r.lock('a', lock_timeout=9)", "--ttl 9s"),
+		one("redis-py", "a.py#L1", fileLock+"r.lock('a', 9)", "--ttl 2m"),
+		one("node-redlock", "a.ts#LOCK_DURATION", "const LOCK_DURATION = 9000\nredlock.acquire(keys, LOCK_DURATION)", "--ttl 9s"),
+		nodeRedlock("const LOCK_DURATION = 9\nredlock.acquire(keys, LOCK_DURATION * 1000)", "--ttl 9000ms"),
+		nodeRedlock("const LOCK_DURATION = 9000\nredlock.acquire(keys, limit ?? LOCK_DURATION)", "?a.ts:2: this lock has a lease that lockcheck cannot compute | --ttl 9s"),
+	} {
+		s.check(t)
+	}
+}
+
+func TestSeveralLocks(t *testing.T) {
+	const (
+		twoLeases = "def a():\n    r.lock('a', timeout=9)\ndef b():\n    r.lock('b', timeout=5)\n"
+		mixed     = "class A {\n  RLock l;\n  void a() {\n    l.lock(600, SECONDS);\n  }\n  void b() {\n    l.lock();\n  }\n}"
+		jobs      = "@SchedulerLock(name = \"a\", lockAtMostFor = \"1h\", lockAtLeastFor = \"30m\")\n@SchedulerLock(name = \"b\")\n"
+	)
+	withFile := func(s scenario, name, text string) scenario {
+		s.files[name], s.args = text, s.args+" "+name
+		return s
+	}
+	for _, c := range []struct {
+		scenario
+		others string // the flags of the alternatives
+	}{
+		{redisPy(twoLeases, "?a.py:2: the lock in a has a lease of 9s | --ttl 5s;"), "--ttl 9s"},
+		{redisPy(twoLeases+"r.lock('c', 9)\nr.lock('d', 5)", "?a.py:2: | The same goes for a.py:5. | !a.py:6"), "--ttl 9s"},
+		{one("redis-py", "a.py#a", twoLeases, "--ttl 9s | not selected: a.py:4 (b)"), ""},
+		{one("redis-py", "a.py#L2", twoLeases, "--ttl 9s | not selected: a.py:4 (b)"), ""},
+		{redisPy(twoLeases+"def c():\n    r.lock('c', f())", "a.py:6: | is computed | --config 'a.py#a'"), ""},
+		{redisPy(pythonClient+"r.lock('a', 9)\nr.lock('b')", "?a.py:4: this lock never expires | --ttl 9s; | !another lock"), "never"},
+		{one("redis-py", "a.py#L4", pythonClient+"r.lock('a', 9)\nr.lock('b')", "a.py:4:"+never), ""},
+		{two("redis-py", ".py", "r.lock('a', 9)", "r.lock('b', 5)", "?a.py:1: | --ttl 5s;"), "--ttl 9s"},
+		{one("redis", "a.js", "r.set(a, t, 'EX', 9, 'NX')\nr.set(b, t, 'PX', 9000, 'NX')", "--ttl 9000ms | !caveat"), ""},
+		{one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(time.Hour))\nrs.NewMutex(b)", "?a.go:3: | gets the default | --ttl 1h;"), "default"},
+
+		{one("redisson", "A.java", mixed, "?A.java:7: the lock in b has no leaseTime | --renewal off --ttl 600s;"), "default"},
+		{one("redisson", "A.java", strings.Replace(mixed, "lock()", "lock(-1, SECONDS)", 1), "?A.java:7: | --renewal off --ttl 600s;"), "default"},
+		{one("redisson", "A.java", strings.Replace(mixed, "l.lock()", "other.lock()", 1), "?A.java:7: | does not cover it"), ""},
+		{one("redisson", "A.java#b", mixed, "A.java:7: | with --lockWatchdogTimeout"), ""},
+		{withFile(one("redisson", "A.java", mixed, "?A.java:4: | \n--ttl 9s;"), "a.yml", "lockWatchdogTimeout: 9000"), "--renewal off --ttl 600s"},
+
+		{one("shedlock-redis", "A.java", jobs, "?A.java:2: the job b has no lockAtMostFor | does not cover it | --ttl 1h;"), ""},
+		{one("shedlock-jdbc", "A.java", jobs+`@EnableSchedulerLock(defaultLockAtMostFor = "10m")`, "--lock-at-least-for 30m --lock-at-most-for 1h"), "--lock-at-most-for 10m"},
+
+		// A call that only the catalogue identifies never conflicts with a value that has the option's name.
+		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "?a.go:1: | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), "--ttl 1s"},
+		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, config.TTL, nil)", "?a.go:1: | cannot compute | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), ""},
+		{one("shedlock-redis", "A.java", "@EnableSchedulerLock(defaultLockAtMostFor = \"10m\") // shedlock\nnew LockConfiguration(now, a, Duration.ofMinutes(1), least);", "?A.java:2: | --ttl 10m;"), "--ttl 1m"},
+	} {
+		c.check(t)
+		settings, _ := c.read(strings.Fields(c.args))
+		var others []string
+		for _, a := range settings.Alternatives() {
+			switch {
+			case a.NeverExpires:
+				others = append(others, "never")
+			case len(a.Flags) == 0 && a.Flags != nil:
+				others = append(others, "default")
+			default:
+				others = append(others, phrase.Flags(a.Flags))
+			}
+		}
+		if got := strings.Join(others, "; "); got != c.others {
+			t.Errorf("%q: the alternatives are %q, want %q", c.files, got, c.others)
+		}
+	}
+}
+
+// FuzzLockCalls checks that no call makes the reader panic, that a source points at its text, and
+// that the flags which a refusal names settle it.
+func FuzzLockCalls(f *testing.F) {
+	samples := slices.Concat(leaseCalls, callsWithoutLease)
+	for i, s := range samples {
+		f.Add(uint(i), s.files[s.args], "f")
+	}
+	f.Fuzz(func(t *testing.T, n uint, text, selector string) {
+		sample := samples[n%uint(len(samples))]
+		s := one(sample.product, sample.args, text, "")
+		_, _ = s.read([]string{s.args + "#" + selector}) // must not panic
+		settings, err := s.read([]string{s.args})
+		for _, source := range settings.Sources {
+			if source.Column > 0 && isPlainASCII(text) && rewrite(text, source, source.Text) != text {
+				t.Errorf("%+v is not in %q", source, text)
+			}
+		}
+		if flags := namedFlags(err); flags != nil {
+			if next := s.readWith(flags); next != nil {
+				t.Errorf("after %v\n%v gives %v", err, flags, next)
+			}
+		}
+	})
+}
+
+func TestUnreadGoFlags(t *testing.T) {
+	const (
+		define = "\tflag.DurationVar(&lease, \"lease-duration\", time.Minute, \"\")\n"
+		unread = "?a.go: | nothing in the file uses"
+		read   = "--lease-duration 1m"
+	)
+	program := func(declaration, body, want string) scenario {
+		return one("k8s-lease", "a.go", declaration+"\nfunc main() {\n"+body+"}", want)
+	}
+	for _, s := range []scenario{
+		program("var lease time.Duration", define, unread),
+		program("var (\n\ta, lease, b time.Duration\n)", define, unread),
+		program("var lease = flag.Duration(\"lease-duration\", time.Minute, \"\")", "", unread),
+		program("var leaseDuration time.Duration", strings.Replace(define, "&lease", "&leaseDuration", 1), unread),
+
+		program("var lease time.Duration", define+"\trun(lease)\n", read),
+		program("var lease time.Duration", define+"\tlog.Print(lease)\n", read),
+		program("var lease time.Duration", define+"\trun(flag.Lookup(\"lease-duration\"))\n", read),
+		program("var lease time.Duration", define+"\tviper.BindPFlags(flags)\n", read),
+		program("var Lease time.Duration", strings.Replace(define, "&lease", "&Lease", 1), read),
+		program("var o options", strings.Replace(define, "&lease", "&o.lease", 1), read),
+		one("k8s-lease", "a.go", "var lease time.Duration\nfunc init() {\n"+define+"}", read), // for the package's other files
+	} {
+		s.check(t)
+	}
+}
