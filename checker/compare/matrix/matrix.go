@@ -71,6 +71,8 @@ type column struct {
 	skipped  []setting         // those that do not
 	refusal  error             // about a number that is out of its range
 	resolved verify.Request    // has the caveats and sources of the product's options
+	// alternatives are the other values that the config files may stand for.
+	alternatives verify.Alternatives
 
 	addsFencing bool // params has its guard from --fencing
 }
@@ -248,6 +250,9 @@ func (t *Table) addRow(target *column, guard string) error {
 			return err
 		}
 		t.addCells(r, params, sets, gaps)
+		if err := r.checkAlternatives(); err != nil {
+			return err
+		}
 	}
 	t.rows = append(t.rows, r)
 	if reduced && guard == "" {
@@ -344,6 +349,17 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		r.ReadingWork = &report.MatrixCell{}
 		add(c, r.ReadingWork, report.ReadingWork)
 	}
+}
+
+// checkAlternatives returns an error if a cell could be SAFE only for some of the values that the
+// config files may stand for.
+func (r *row) checkAlternatives() error {
+	for _, c := range r.cells {
+		if err := r.column.alternatives.Check(c.request.Request); err != nil {
+			return fmt.Errorf("%s: %w", r.column.Name, err)
+		}
+	}
+	return nil
 }
 
 // declaredTimed reports whether a protocol is timed in a table that is not.
