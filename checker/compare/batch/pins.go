@@ -2,6 +2,7 @@ package batch
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -142,6 +143,15 @@ func isNew(place report.Occurrence, pin string) bool {
 	return pin == "" || newlySelected
 }
 
+// predatesPlace reports whether the suite may lack a place only because the release that wrote it did
+// not know the lock call. Once it pins one such place, a further one is a change to the user's code.
+func (g *pinGroup) predatesPlace(place report.Occurrence) bool {
+	isOfCall := func(pin suite.Pin) bool {
+		return pin.Protocol == g.protocol && strings.Contains(pin.Key, report.CallPlace)
+	}
+	return strings.Contains(place.Key, report.CallPlace) && !slices.ContainsFunc(g.gate.Pins, isOfCall)
+}
+
 // applyPins makes the checks read the places that are pinned as read, and returns today's places.
 // choice decides the new places, as for [Batch.Repin]. If it is empty, they are not read.
 func (g *pinGroup) applyPins(ctx context.Context, choice string) ([]report.Occurrence, error) {
@@ -181,6 +191,7 @@ func (g *pinGroup) decideNewPlaces(found []report.Occurrence, read map[pinID]boo
 			continue
 		}
 		switch {
+		case choice == "" && g.predatesPlace(place): // the checks guess, as they would without pins
 		case place.Template: // it has no value to read
 			decided[id] = false
 		case choice == suite.Ignored:
@@ -248,11 +259,20 @@ func (b *Batch) comparePins(ctx context.Context) (errs suite.ErrorList) {
 			}
 
 			b.checks[first].Caveats = group.caveats
-			b.Comparison.Checks[first].Differences = group.differences(found)
+			for _, place := range found {
+				if group.predatesPlace(place) {
+					const warning = "%s:%d: the lease of this lock call has no pin yet; add it with lockcheck compare %s --update-pins"
+					b.pinWarnings = append(b.pinWarnings, fmt.Sprintf(warning, place.File, place.Line, phrase.Shell(gate.File)))
+				}
+			}
+			b.Comparison.Checks[first].Differences = group.differences(slices.DeleteFunc(found, group.predatesPlace))
 		}
 	}
 	return errs
 }
+
+// PinWarnings names the places that an earlier release did not pin. They fail no check. Call it after [Batch.Validate].
+func (b *Batch) PinWarnings() []string { return b.pinWarnings }
 
 // Unpinned returns the files of the suite that check config files without pins. Their gates would
 // miss a new overlay or a renamed key.

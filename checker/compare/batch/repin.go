@@ -79,7 +79,7 @@ func (r *pinReview) check(group *pinGroup, place report.Occurrence, stored strin
 	if noLongerRead && r.choice != suite.Ignored {
 		return fmt.Errorf("%w, or give --update-pins=ignored", group.whyUnread(place))
 	}
-	if !isNew(place, stored) {
+	if !isNew(place, stored) || r.choice == "" && group.predatesPlace(place) {
 		return nil
 	}
 
