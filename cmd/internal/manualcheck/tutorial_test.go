@@ -27,11 +27,11 @@ func TestTutorial(t *testing.T) {
 
 // commentedStatus is the exit status that a command's comment promises. A command with a
 // numeric comment may also write to standard error, as a gate does.
-var commentedStatus = map[string]cli.Exit{"": 0, "SAFE": 0, "UNSAFE": 1, "exit 0": 0, "exit 1": 1, "exit 3": 3}
+var commentedStatus = map[string]cli.Exit{"": 0, "SAFE": 0, "UNSAFE": 1, "exit 0": 0, "exit 1": 1, "exit 2": 2, "exit 3": 3}
 
-// followTutorial runs each sh block, applies each diff block to the model, saves each yaml
+// followTutorial runs each sh block, applies each diff block to the model, saves each yaml or python
 // block and whole model under the name before it, and looks for the lines of each text block in the last
-// output.
+// output, or in the error of a command that exits 2.
 func followTutorial(t *testing.T, file string) {
 	read := func(name string) string {
 		text, err := os.ReadFile(name)
@@ -71,7 +71,7 @@ func followTutorial(t *testing.T, file string) {
 				t.Fatalf("the diff does not apply:\n%s", body)
 			}
 			write("mine.murphi", strings.Replace(read("mine.murphi"), before, after, 1))
-		case "yaml":
+		case "yaml", "python":
 			if block[1] != "" {
 				write(block[1], body)
 			}
@@ -83,7 +83,8 @@ func followTutorial(t *testing.T, file string) {
 			}
 		case "text":
 			for line := range strings.Lines(body) {
-				if !strings.Contains(last.Out, line) {
+				isError := last.Exit == 2 && strings.Contains(last.Err, line)
+				if !isError && !strings.Contains(last.Out, line) {
 					t.Errorf("no line %q in:\n%s", line, last.Out)
 				}
 			}
