@@ -30,3 +30,7 @@ zkqueue.murphi:
   - {when: {session: recreated}, rules: [Recreate], remark: the job is not told}
   - {when: {lost: timer-keeps-node}, rules: [GiveUpSession], remark: it keeps using that session's znode}
   - {when: {token: sequence}, rules: [RemoveParent], remark: they are the tokens}
+chubby.murphi:
+  - {rules: [EndDelay], remark: until now the service would not grant the lock again}
+semaphore.murphi:
+  - {rules: [Learn], if-harmful: true, remark: "a job counts until it ends, even without its permit"}
