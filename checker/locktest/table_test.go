@@ -273,8 +273,8 @@ func tableText(t *testing.T, locks []locktest.Lock, options ...verify.Option) st
 func TestTableExplainsTheUsersOwnProperties(t *testing.T) {
 	const stuck = `a run can get stuck, with the goal "has-leader" out of reach`
 	text := tableText(t, []locktest.Lock{locktest.Model("bug", leaderless(false)), locktest.Model("fix", leaderless(true))})
-	wantParts(t, text, "(failover) stuck SAFE has-leader", "(all) stuck, quiet SAFE", "stuck "+stuck,
-		"bug is not usable as it is: "+stuck, "quiet quiet is violated")
+	wantParts(t, text, "(failover) stuck SAFE has-leader", "(all) stuck, quiet SAFE", "stuck unsafe: "+stuck,
+		"bug is not usable as it is: "+stuck, "quiet unsafe: quiet is violated")
 }
 
 func TestTableMentionsOptionalOnceForSafeGoals(t *testing.T) {

@@ -59,6 +59,8 @@ type MatrixRow struct {
 	Cells    []MatrixCell
 	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
 
+	// Fenced says that storage checks a token.
+	Fenced bool
 	// AddsFencing says that the protocol has its guard only from the table's --fencing.
 	AddsFencing bool
 	// AddsFeatures holds the parameters that the table's settings have turned on, as --renew does --renewal.

@@ -222,6 +222,7 @@ func workload(plan *verify.Plan) string {
 // describeJob records which job a row checks. If that only writes, it also records the flags that
 // would check a job that reads first.
 func (r *row) describeJob(plan *verify.Plan) {
+	r.Fenced = plan.Fenced()
 	r.Workload = workload(plan)
 	r.Writes = cmp.Or(plan.Settings.Params["writes"], "1")
 

@@ -36,14 +36,18 @@ func lineWith(text, part string) string {
 }
 
 func textCell(table, fault string, columns []string, column int) string {
-	heading := " " + columns[column] + " "
+	heading := regexp.MustCompile(` (` + columns[column] + `(?: +|$))`)
 	for part := range strings.SplitSeq(table, "\n\n") { // columns that do not fit get a table of their own
 		header, rows, _ := strings.Cut(part, "\n")
-		start := strings.Index(header+" ", heading)
-		if strings.HasPrefix(header, "what happens") && start >= 0 {
-			cell, _, _ := strings.Cut(lineWith(rows, "("+fault+")")[start+1:], "  ")
-			return strings.TrimSpace(cell)
+		span := heading.FindStringSubmatchIndex(header)
+		if !strings.HasPrefix(header, "what happens") || span == nil {
+			continue
 		}
+		row := lineWith(rows, "("+fault+")")
+		if isLast := span[3] == len(header); !isLast {
+			row = row[:min(span[3], len(row))]
+		}
+		return strings.TrimSpace(row[span[2]:])
 	}
 	return ""
 }

@@ -59,9 +59,9 @@ func lesserTerm(row *report.MatrixRow, c *report.MatrixCell) Term {
 	case !Lesser(c):
 		return Term{openLabel(c), harm + "; whether it can also " + worst.Harm + " was not decided"}
 	case words.LosesData(row.Worst):
-		return Term{harmLabel(c), harm + ", but no data is lost"}
+		return Term{harmLabel(c), "unsafe, but no data is lost: " + harm}
 	}
-	return Term{harmLabel(c), harm + ", but " + cmp.Or(worst.Holds, row.Worst+" holds")}
+	return Term{harmLabel(c), "unsafe: " + harm + ", but " + cmp.Or(worst.Holds, row.Worst+" holds")}
 }
 
 // withMeaning adds a term to a legend. Several meanings of one word become alternatives.

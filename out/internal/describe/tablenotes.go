@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
@@ -35,6 +36,26 @@ func libraryNotes(m *report.Matrix) (notes []string) {
 		notes = append(notes, "Checked "+settings+".")
 	}
 	return append(notes, scopeNotes(m)...)
+}
+
+// verdictLimits returns the notes that keep a reader from taking an UNSAFE or a SAFE for more than it is.
+func verdictLimits(m *report.Matrix) (notes []string) {
+	if slices.ContainsFunc(m.Rows, breaksUnderUnboundedFault) {
+		notes = append(notes, "A pause or delay may last any time, so it can outlast a lease or session. To check yours, add --pause or --delay.")
+	}
+	isFenced := func(row report.MatrixRow) bool { return row.Fenced }
+	if slices.ContainsFunc(m.Rows, isFenced) && len(m.Properties) == 0 {
+		notes = append(notes, "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder.")
+	}
+	return notes
+}
+
+// breaksUnderUnboundedFault reports whether a library lock loses data under a pause or delay of any length.
+func breaksUnderUnboundedFault(row report.MatrixRow) bool {
+	isUntimed := row.Backend != "" && row.Lease == ""
+	return isUntimed && slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool {
+		return c.Worst == checker.Violated && slices.Contains([]string{"pause", "freeze", "delay"}, c.Faults)
+	})
 }
 
 // scopeNotes says what a table has checked and what it has not, other than its sizes and settings.
