@@ -30,7 +30,19 @@ func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
 	owesAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := owing;"}
 	restsAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := resting;"}
 	wakesOnRelease := [2]string{"then undefine holder; end;", "then undefine holder; wake(); end;"}
-	acquiresFromRest := [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"}
+	acquiresFromRest := [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting) & !has_left(c)) & isundefined(holder)"}
+	// The service grants a request that its client has abandoned, and a live session keeps that lock.
+	orphan := func(report string) [][2]string {
+		return [][2]string{
+			wakesOnRelease,
+			{"holds(c) & (paused[c]", "holds(c) & !asked[c] & (paused[c]"},
+			{"  paused: ", "asked: array [client] of boolean;\n paused: "},
+			{"note_start();", "clear asked; note_start();"},
+			withRules(`rule "Timeout" --! optional
+				runs(c, asleep) ==> begin reset(c); asked[c] := true; end;
+				rule "GrantLate" asked[c] & has_left(c) & isundefined(holder) ==> begin holder := c; ` + report + ` end;`),
+		}
+	}
 
 	for _, c := range []struct {
 		name  string
@@ -50,9 +62,15 @@ func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
 				runs(c, asleep) ==> begin reset(c); phase[c] := owing; end;
 				rule "DeleteTicket" runs(c, owing) ==> begin phase[c] := idle; end;`),
 		}, ""},
-		{"a client that would wake others by locking again from another phase", [][2]string{
-			restsAfterRelease, acquiresFromRest, {"    holder := c;", "holder := c; wake();"},
+		{"a client that locks again from another phase after it has left", [][2]string{
+			restsAfterRelease, {"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"},
+		}, "no-run-time-error"},
+		{"one that would begin a wait from another phase", [][2]string{
+			restsAfterRelease, acquiresFromRest,
+			withRules(`rule "Ask" runs(c, resting) & exists d: client do phase[d] = asleep end & has_left(c) ==> begin note_request(c); wake(); end;`),
 		}, "recoverable"},
+		{"a late grant that is reported", orphan("note_grant(c);"), "no-run-time-error"},
+		{"a late grant, as the guide writes it", orphan("if !has_left(c) then note_grant(c); end;"), "recoverable"},
 		{"a sweep while it is idle", [][2]string{withRules(`rule "Sweep" runs(c, idle) ==> begin wake(); end;`)}, "recoverable"},
 		{"a sweep in another phase, as the guide writes it", [][2]string{
 			restsAfterRelease, acquiresFromRest, withRules(`rule "Sweep" runs(c, resting) & !has_left(c) ==> begin wake(); end;`),
