@@ -109,6 +109,7 @@ func TestThreeClientsAreSearchedBeyondTheRange(t *testing.T) {
 	}{
 		"three get stuck":         {narrow(jamming(2, 3)), checker.Unsafe},
 		"only four do":            {narrow(jamming(2, 4)), checker.Safe},
+		"it only works with two":  {strings.Replace(narrow(jamming(2, 4)), "0..9", "0..2", 1), checker.Incomplete},
 		"the model refuses three": {narrow(jamming(2, 4)) + `const MANY: N > 2; --! refuses "too many"`, checker.Incomplete},
 	} {
 		for _, clients := range []string{"3", "any"} {

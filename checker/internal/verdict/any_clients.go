@@ -367,10 +367,18 @@ func (g *generalization) search(ctx context.Context, n int, s Settings) (*checke
 	if err != nil {
 		return nil, probe.Bug(err)
 	}
+	if exact.Clients.BeyondRange && onlyFailsAtRunTime(res) { // the model never promised to work in this size
+		return nil, nil
+	}
 	if !report.Reproducible(res) || res.PlainTypes != nil {
 		g.stopped = res.Limit
 	}
 	return res, nil
+}
+
+// onlyFailsAtRunTime reports whether the one violation of a search is an error of the model itself.
+func onlyFailsAtRunTime(res *checker.Result) bool {
+	return slices.Equal(probe.Answer{Result: res}.Violated(), []string{report.RunTimeError})
 }
 
 // result returns all that the evidence shows.

@@ -40,6 +40,8 @@ type Clients struct {
 	Type     string // their type in the model
 	Provable bool   // a proof can vary their number
 	HasFlag  bool   // a parameter sets it
+	// BeyondRange says that the check has more clients than that parameter allows.
+	BeyondRange bool
 }
 
 // An Engine runs the searches of one check, and plans its variants. None of its methods gives a verdict.

@@ -60,7 +60,7 @@ func TestSecondFindingShowsTheUsersBug(t *testing.T) {
 			requireTexts(t, "the headline", headline, "UNSAFE an old holder overwrote", c.headline)
 			requireTexts(t, "the second finding", second, c.step, "[VIOLATION]")
 			if strings.Contains(first, "\nFix ") {
-				requireTexts(t, "the fix", first, "This does not repair finding 2.")
+				requireTexts(t, "the fix", first, "This does not repair finding 2")
 			}
 
 			draws := commandsOf(top, "Draw")

@@ -109,6 +109,11 @@ func unrepairedFlaw(r *report.Report) string {
 	if len(r.FurtherFlaws) == 0 || r.FurtherFlaws[0].Repair == nil {
 		return ""
 	}
+	fix := r.Exposure.Fix
+	verifiesAll := r.Command != "" && !fix.Unverified && fix.Leaves == "" && !fix.RestUndecided && fix.Selects == nil
+	if verifiesAll {
+		return "This does not repair finding 2, so Verify still fails."
+	}
 	return "This does not repair finding 2."
 }
 
