@@ -227,11 +227,12 @@ func TestPanesWithOneVerdictHaveOneColour(t *testing.T) {
 	b.verdict("unsafe")
 	b.write("#for-text", "9")
 	b.verdict("safe")
+	b.says(".verdict", "outside this check")
 	b.until(`$(".selected.pane").dataset.outcome === "good" && $(".other.pane").dataset.outcome === "good" && !$(".other .scope .except")`)
 	b.shoot("one-verdict")
 
 	// Fencing rejects the write, but does not keep the session alive.
-	b.click(`[data-preset="zkqueue"]`)
+	b.choose("#protocol", "zkqueue")
 	b.verdict("unsafe")
 	b.until(`[".selected.pane", ".other.pane"].every((pane) => !$(pane).classList.contains("stale") && $(pane).textContent.includes("session expires"))`)
 	b.exists(".other .row.fenced")
