@@ -205,6 +205,8 @@ var Settings = []*Setting{
 	{Scope: Resolved, field: func(r *Request) any { return &r.Origins }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Sources }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Caveats }},
+	{Scope: Resolved, field: func(r *Request) any { return &r.Unsettled }},
+	{Scope: Resolved, field: func(r *Request) any { return &r.MustKeepData }},
 	{Scope: Result, field: func(r *Request) any { return &r.Quick }},
 	{Scope: Result, field: func(r *Request) any { return &r.Selected }},
 	{Scope: Result, field: func(r *Request) any { return &r.Headline }},

@@ -31,7 +31,7 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 
-	p, r, err := p.checkToExplain(ctx)
+	p, r, err := p.withoutCoverage().checkToExplain(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/config/options"
@@ -57,46 +56,43 @@ func isFileOrStdin(name string) bool {
 // its Params, by the model's flags. [Target.Plan] does this itself. If the files leave a value in
 // doubt, Resolve runs the check with each, and fails if only the one that it read passes.
 func (t *Target) Resolve(req Request) (Request, error) {
-	normalizeLengths(&req)
-	resolved, alternatives, err := t.Read(req)
+	req, err := t.Read(req)
 	if err != nil {
 		return req, err
 	}
-
-	failing, verdict := alternatives.failing(resolved)
-	switch {
-	case verdict == checker.Safe:
-		return resolved, nil
-	case verdict == checker.Unsafe && alternatives.settings.Adopt(failing):
-		return withOptions(req, alternatives.settings), nil
-	}
-	return req, alternatives.blame(failing.Reason)
+	return Settle(req)
 }
 
 // Read is like [Target.Resolve], but runs no check. It is for a caller that derives several checks
-// from one request, and must then call [Alternatives.Check] for each.
-func (t *Target) Read(req Request) (Request, Alternatives, error) {
+// from one request. It leaves the values in doubt in the request's Unsettled, for [Settle].
+func (t *Target) Read(req Request) (Request, error) {
 	normalizeLengths(&req)
 	if err := t.Err(); err != nil {
-		return req, Alternatives{}, err
+		return req, err
 	}
 	files := filesToRead(&req)
 	if len(req.Params) == 0 && files == nil {
-		return req, Alternatives{}, nil
+		return req, nil
 	}
 
 	settings, invalid := options.Of(t.Peek(), t.entry()).Translate(req.Params)
 	if invalid != nil {
-		return req, Alternatives{}, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
+		return req, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
 	}
+	if files == nil {
+		return withOptions(req, settings), nil
+	}
+
 	blame := func(err error) error { return configError(&req, files, err) }
-	if files != nil {
-		settings.Timeout = req.Timeout
-		if err := settings.ReadFiles(files); err != nil {
-			return req, Alternatives{}, blame(err)
-		}
+	settings.Timeout = req.Timeout
+	if err := settings.ReadFiles(files); err != nil {
+		return req, blame(err)
 	}
-	return withOptions(req, settings), Alternatives{t, settings, settings.Alternatives(), blame}, nil
+	read := withOptions(req, settings)
+	if all := settings.Alternatives(); all != nil {
+		read.Unsettled = &configAlternatives{t, settings.Flags(), settings.LoopOptions, all, blame}
+	}
+	return read, nil
 }
 
 // normalizeLengths rewrites the lengths of faults and requirements, such as PT45S, in Go's syntax.

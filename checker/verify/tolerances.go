@@ -19,7 +19,15 @@ import (
 // delay and drift, and each other fault once. Faults that the request lists
 // accompany every check. It adds the outage and the failover time. For the request's Pause,
 // Delay, work time, Outage and MaxFailover, it recommends settings that keep a margin.
+//
+// It fails like [Settle] if the config files have a lock that tolerates less, and so do
+// [Plan.Threshold] and [Plan.Map].
 func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
+	analyse := func(lock *Plan) (*report.Tolerances, error) { return lock.tolerances(ctx) }
+	return forWeakest(p, analyse, headlineHolds)
+}
+
+func (p *Plan) tolerances(ctx context.Context) (*report.Tolerances, error) {
 	if err := p.RequireExactClients("threshold"); err != nil {
 		return nil, err
 	}
@@ -47,6 +55,11 @@ func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 // AdvisedTolerances is [Plan.Tolerances] with the harm of each fault that is unsafe, and the
 // repair that a check with the same flags gives.
 func (p *Plan) AdvisedTolerances(ctx context.Context) (*report.Tolerances, error) {
+	analyse := func(lock *Plan) (*report.Tolerances, error) { return lock.advisedTolerances(ctx) }
+	return forWeakest(p, analyse, headlineHolds)
+}
+
+func (p *Plan) advisedTolerances(ctx context.Context) (*report.Tolerances, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 
@@ -82,7 +95,7 @@ func (p *Plan) AdvisedTolerances(ctx context.Context) (*report.Tolerances, error
 // tolerancesWithHarms is [Plan.Tolerances] with an Exposure that says what each unsafe fault does.
 // A lock that is unsafe without any further fault gets none.
 func (p *Plan) tolerancesWithHarms(ctx context.Context) (*report.Tolerances, error) {
-	tolerances, err := p.Tolerances(ctx)
+	tolerances, err := p.tolerances(ctx)
 	if err != nil || tolerances.Unsafe {
 		return tolerances, err
 	}
@@ -108,6 +121,11 @@ type Range struct {
 // flips. It bisects if the verdict is provably monotone in that duration, and
 // otherwise checks every value.
 func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
+	analyse := func(lock *Plan) (*report.Threshold, error) { return lock.threshold(ctx, r) }
+	return forWeakest(p, analyse, safeStretchesHold)
+}
+
+func (p *Plan) threshold(ctx context.Context, r Range) (*report.Threshold, error) {
 	if err := p.RequireExactClients("threshold"); err != nil {
 		return nil, err
 	}
@@ -142,6 +160,11 @@ type Grid struct {
 // Map returns the verdict of a timed plan for every cell of a grid. Where the
 // verdict is provably monotone, it checks only the cells near the border.
 func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
+	analyse := func(lock *Plan) (*report.Map, error) { return lock.mapGrid(ctx, g) }
+	return forWeakest(p, analyse, safeCellsHold)
+}
+
+func (p *Plan) mapGrid(ctx context.Context, g Grid) (*report.Map, error) {
 	if err := p.RequireExactClients("map"); err != nil {
 		return nil, err
 	}

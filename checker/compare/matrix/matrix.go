@@ -70,9 +70,7 @@ type column struct {
 	params   map[string]string // those of the request that apply
 	skipped  []setting         // those that do not
 	refusal  error             // about a number that is out of its range
-	resolved verify.Request    // has the caveats and sources of the product's options
-	// alternatives are the other values that the config files may stand for.
-	alternatives verify.Alternatives
+	resolved verify.Request    // has the caveats and sources of the product's options, and their other values
 
 	addsFencing bool // params has its guard from --fencing
 }
@@ -250,7 +248,7 @@ func (t *Table) addRow(target *column, guard string) error {
 			return err
 		}
 		t.addCells(r, params, sets, gaps)
-		if err := r.checkAlternatives(); err != nil {
+		if err := t.addChecks(r); err != nil {
 			return err
 		}
 	}
@@ -300,7 +298,9 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 
 // plan plans a cell, and keeps the plan unless the table has the whole library.
 func (t *Table) plan(target *column, c *cell) (*verify.Plan, error) {
-	p, err := target.Plan(c.request.Request)
+	req := c.request.Request
+	req.Unsettled = nil // this plan gives no verdict, and the table may not even have the cell
+	p, err := target.Plan(req)
 	if err == nil && t.Selected {
 		t.plans = append(t.plans, p)
 	}
@@ -314,7 +314,7 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		c.MatrixCell, shown.Faults = shown, faults
 		c.request.Name, c.request.Cell = r.CheckName(faults), report.CellID{Protocol: r.Name(), Faults: faults}
 		c.gaps = slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return !g.affects(c.request.Request.Faults) })
-		r.cells, t.Suite.Checks = append(r.cells, c), append(t.Suite.Checks, c.request)
+		r.cells = append(r.cells, c)
 	}
 	r.Cells = make([]report.MatrixCell, len(sets))
 	for i, set := range sets {
@@ -351,14 +351,33 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 	}
 }
 
-// checkAlternatives returns an error if a cell could be SAFE only for some of the values that the
-// config files may stand for.
-func (r *row) checkAlternatives() error {
+// addChecks adds the cells of a row to the suite.
+func (t *Table) addChecks(r *row) error {
 	for _, c := range r.cells {
-		if err := r.column.alternatives.Check(c.request.Request); err != nil {
+		if err := t.settle(&c.request); err != nil {
 			return fmt.Errorf("%s: %w", r.column.Name, err)
 		}
+		t.Suite.Checks = append(t.Suite.Checks, c.request)
 	}
+	return nil
+}
+
+// settle applies [verify.Settle] to a check. Its plan would do that too, but the table has to say
+// if the check is then about another lock.
+func (t *Table) settle(check *suite.Check) error {
+	req := check.Request
+	req.Caveats = check.Caveats // a table keeps them beside the request
+	settled, err := verify.Settle(req)
+	if err != nil {
+		return err
+	}
+	for _, origin := range settled.Origins {
+		t.Notes = append(t.Notes, check.Name+": "+origin+".")
+	}
+
+	check.Caveats = settled.Caveats
+	settled.Caveats, settled.Origins = nil, nil
+	check.Request = settled
 	return nil
 }
 
@@ -398,7 +417,8 @@ func (t *Table) check(target *column, params map[string]string) suite.Check {
 	c := suite.Check{Request: t.req.Request}
 	c.Request.Params, c.Request.ConfigFiles, c.Request.Fencing = params, nil, false
 	c.Request.GuardByFencing = target.addsFencing
-	c.Request.Sources = target.resolved.Sources
+	c.Request.Sources, c.Request.Unsettled = target.resolved.Sources, target.resolved.Unsettled
+	c.Request.MustKeepData = t.req.Expect == report.NoDataLoss
 	c.Caveats = slices.Concat(verify.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)
 	c.Protocol.Text, c.Expect.Text = target.Name, t.req.Expect
 	if target.Entry == nil {

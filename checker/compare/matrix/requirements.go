@@ -44,12 +44,15 @@ func (t *Table) requirementCheck(target *column) (suite.Check, error) {
 		return suite.Check{}, target.refusal
 	}
 	check := t.check(target, target.params)
+	check.Name = target.Name
+	if err := t.settle(&check); err != nil {
+		return suite.Check{}, fmt.Errorf("%s: %w", target.Name, err)
+	}
 	plan, err := target.Plan(check.Request)
 	if err != nil {
 		return suite.Check{}, fmt.Errorf("%s: %w", target.Name, err)
 	}
 
-	check.Name = target.Name
 	check.ListedFaults = t.req.Faults != "" && !leavesKindsToModel(t.req.Faults)
 
 	// Gaps concern safety, so they do not count in a request that asks only about availability.

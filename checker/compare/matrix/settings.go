@@ -229,7 +229,7 @@ func (t *Table) resolveOptions() error {
 		if target.goModel != nil {
 			continue
 		}
-		resolved, alternatives, err := target.Read(verify.Request{
+		resolved, err := target.Read(verify.Request{
 			Params:      target.params,
 			ConfigFiles: t.req.ConfigFiles,
 			Limits:      verify.Limits{Timeout: t.req.ReadTimeout},
@@ -238,7 +238,7 @@ func (t *Table) resolveOptions() error {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
 
-		target.resolved, target.alternatives = resolved, alternatives
+		target.resolved = resolved
 		target.params = resolved.Params
 		maps.Copy(target.params, resolved.LoopOptions) // a cell's request takes only the params
 		for _, origin := range resolved.Origins {

@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )
 
@@ -87,6 +88,7 @@ func (c *Check) expectedToHold() (names []string) {
 // bind sets c.Request from c.Settings and the expected properties.
 func (c *Check) bind() {
 	c.Request.MustHold = c.expectedToHold()
+	c.Request.MustKeepData = c.Expect.Text == report.NoDataLoss
 	c.Request.Params = map[string]string{}
 	for _, s := range c.Settings {
 		switch {

@@ -3,10 +3,9 @@ package options
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
-	"lockcheck/specs"
 )
 
 // An Alternative is other values that the program may get instead of those that were read.
@@ -17,27 +16,28 @@ type Alternative struct {
 	// NeverExpires marks a lock without a lease, and so without Flags. It can only get stuck.
 	NeverExpires bool
 
-	instead *replacement // see [Settings.Adopt]
+	// Instead is set for a lock if the request gives the lease. There is then no flag left that a
+	// refusal could name, so a result is about that lock if it fails.
+	Instead *Replacement
+
+	caveat string // the text of the one that names its lock, or ""
 }
 
-// A replacement describes another lock in the files.
-type replacement struct {
-	subject string // its place, and what its lease is
-	caveat  string // which says that the result is not about it
-	sources []report.Source
+// A Replacement describes another lock in the files.
+type Replacement struct {
+	Subject string // its place, and what its lease is
+	Sources []report.Source
 }
 
-// Adopt makes the settings those of a lock that fails, and reports whether it did. It does so only if
-// the request gives the lease, because there is then no flag left that a refusal could name.
-func (s *Settings) Adopt(a Alternative) bool {
-	if a.instead == nil {
-		return false
-	}
-	s.flags, s.implied = nil, a.Flags
-	s.Sources = a.instead.sources
-	s.Caveats = slices.DeleteFunc(s.Caveats, func(c specs.Caveat) bool { return c.Text == a.instead.caveat })
-	s.Echo = slices.Insert(s.Echo, 0, a.instead.subject+"; the result is about that lock, because it fails: "+phrase.Flags(a.Flags))
-	return true
+// The caveat about another lock has the first of these sentences, until a check of that lock passes.
+const (
+	NotCovered = "The result does not cover it."
+	Covered    = "A SAFE covers it too, but the figures do not."
+)
+
+// Owns reports whether a caveat is the one that names the lock of this alternative.
+func (a *Alternative) Owns(c report.Caveat) bool {
+	return a.caveat != "" && strings.HasPrefix(c.Text, a.caveat)
 }
 
 // A doubt says that some settings may not reach the program, and that others may.

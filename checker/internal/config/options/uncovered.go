@@ -233,10 +233,7 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	flags, known := v.flagsOfLock(l)
 
 	subject := v.describe(l)
-	text := subject + ". The result does not cover it."
-	if known {
-		text = subject + ". A SAFE covers it too, but the figures do not."
-	}
+	text := subject + ". " + NotCovered
 	if len(locks) > 1 {
 		text += " The same goes for " + lockPlaces(locks[1:]) + "."
 	}
@@ -246,18 +243,18 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	}
 
 	isGiven := v.isGiven(*l.option)
-	other := Alternative{Flags: flags, NeverExpires: l.neverExpires()}
+	other := Alternative{Flags: flags, NeverExpires: l.neverExpires(), caveat: text}
 	switch {
 	case other.NeverExpires && !isGiven: // with a flag, the user asks what a lease would do
 		other.Reason = l.call().errorf("%s %s, and this check requires a takeover", l.name(), problem)
 	case known:
-		other.Reason = l.call().errorf("%s %s, and the check does not pass with that", l.name(), problem)
+		other.Reason = l.call().errorf("%s %s, and it fails where another lock passes", l.name(), problem)
 	default:
 		return
 	}
 	other.Reason.Choices = choices
 	if isGiven {
-		other.instead = v.replacement(l, subject, text)
+		other.Instead = v.replacement(l)
 	} else {
 		other.Reason.Option = v.leaseFlag(l)
 	}
@@ -279,10 +276,10 @@ func (v *view) adviceOn(l lock, choices [][]string) string {
 	return "Check it with " + phrase.And(flags) + "."
 }
 
-func (v *view) replacement(l lock, subject, caveat string) *replacement {
-	instead := &replacement{subject: subject, caveat: caveat}
+func (v *view) replacement(l lock) *Replacement {
+	instead := &Replacement{Subject: v.describe(l)}
 	if lease, hasLease := v.leases[l.key]; hasLease && v.setsLease(lease) {
-		instead.sources = []report.Source{lease.source()}
+		instead.Sources = []report.Source{lease.source()}
 	}
 	return instead
 }

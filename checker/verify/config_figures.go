@@ -1,0 +1,134 @@
+package verify
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
+)
+
+// A threshold or a map calls many settings safe, and [Settle] has checked only the request's own. This
+// file makes sure that such a result is not false for the other values in the config files.
+
+// forWeakest runs an analysis for each set of known values that p's config files may stand for.
+// holdsFor reports whether what one result calls safe is safe in another too. If it is not, the
+// outcome is that of [Settle]: an error, or the result for the other lock.
+func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(claimed, other *T) bool) (*T, error) {
+	if p.unsettled == nil {
+		return analyse(p)
+	}
+	req := *p.unsettled
+	alternatives := req.Unsettled.(*configAlternatives) // only Read sets it
+	req.Unsettled = nil
+	req.Limits, req.Progress = p.Request.Limits, p.Request.Progress
+
+	first, err := p.Target.Plan(req)
+	if err != nil {
+		return nil, err
+	}
+	result, err := analyse(first)
+	if err != nil {
+		return nil, err
+	}
+
+	for i := range alternatives.all {
+		alternative := &alternatives.all[i]
+		if alternative.Flags == nil { // a caveat names it
+			continue
+		}
+		otherRequest := alternatives.withValues(req, alternative)
+		if alternative.Instead != nil {
+			otherRequest = alternatives.adopt(req, alternative)
+		}
+		otherPlan, err := p.Target.Plan(otherRequest)
+		if err != nil { // the product rejects those values
+			return nil, alternatives.blame(alternative.Reason)
+		}
+
+		other, err := analyse(otherPlan)
+		switch {
+		case errors.As(err, new(*RequestError)): // the duration to vary is none of that lock's
+		case err != nil:
+			return nil, err
+		case holdsFor(result, other):
+		case alternative.Instead == nil:
+			return nil, alternatives.blame(alternative.Reason)
+		default:
+			result = other
+		}
+	}
+	return result, nil
+}
+
+// headlineHolds compares what opens the summary of some tolerances: the requirements if there are any,
+// or else the pause, or else every fault. The other figures need not agree, because each of two locks
+// often tolerates more of something.
+func headlineHolds(claimed, other *report.Tolerances) bool {
+	switch {
+	case claimed.Unsafe:
+		return true
+	case other.Unsafe:
+		return false
+	case claimed.Recommendation != nil:
+		return !claimed.Recommendation.Keep || other.Recommendation == nil || other.Recommendation.Keep
+	}
+
+	isLowerInOther := func(limit report.FaultLimit) bool {
+		return limit.LastSafe != "" && slices.ContainsFunc(other.Limits, func(o report.FaultLimit) bool {
+			isSameFault := o.Fault == limit.Fault && o.Flag == limit.Flag && o.Partition == limit.Partition
+			return isSameFault && magnitude(o.LastSafe) < magnitude(limit.LastSafe)
+		})
+	}
+	for _, limit := range claimed.Limits {
+		isSafePause := limit.Fault == "pause" && !limit.Partition && !limit.Undecided && limit.LastSafe != ""
+		if isSafePause {
+			return !isLowerInOther(limit)
+		}
+	}
+	harmful := slices.Concat(other.Fatal, other.NeedLongerLease, other.Undecided)
+	harmsOther := func(kind string) bool { return slices.Contains(harmful, kind) }
+	return !slices.ContainsFunc(claimed.Limits, isLowerInOther) && !slices.ContainsFunc(claimed.Survived, harmsOther)
+}
+
+// safeStretchesHold reports whether no value that one threshold calls safe has another verdict in the other.
+func safeStretchesHold(claimed, other *report.Threshold) bool {
+	for _, safe := range claimed.Stretches {
+		contradicts := func(s report.Stretch) bool {
+			overlaps := magnitude(s.From) <= magnitude(safe.To) && magnitude(safe.From) <= magnitude(s.To)
+			return overlaps && s.Answer != words.Safe
+		}
+		if safe.Answer == words.Safe && slices.ContainsFunc(other.Stretches, contradicts) {
+			return false
+		}
+	}
+	return true
+}
+
+// safeCellsHold is the same for two maps of one grid.
+func safeCellsHold(claimed, other *report.Map) bool {
+	for y, row := range claimed.Cells {
+		for x, cell := range row {
+			otherCell := other.Cells[y][x]
+			isRefused := otherCell.Why != ""
+			if cell.Answer == words.Safe && otherCell.Answer != words.Safe && !isRefused {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// magnitude orders the durations, or the percentages, of a result. It is negative for a missing value.
+func magnitude(text string) float64 {
+	if length, err := time.ParseDuration(text); err == nil {
+		return float64(length)
+	}
+	if percent, err := strconv.ParseFloat(strings.TrimSuffix(text, "%"), 64); err == nil {
+		return percent
+	}
+	return -1
+}
