@@ -16,7 +16,7 @@ type Call struct {
 
 	MinArguments int `yaml:"min-arguments"`
 	MaxArguments int `yaml:"max-arguments"` // 0 for any number
-	// Requires lists the words that the call must have, as strings or as options that are true.
+	// Requires lists the words that the call must have, as strings or as options that may be true.
 	Requires []string `yaml:"requires"`
 
 	// Owner is a regular expression for the paths of the calls that are surely the library's, and
@@ -47,6 +47,10 @@ type Call struct {
 	RenewedBy []string `yaml:"renewed-by"` // the methods with which a program renews the lock itself
 	Note      string   `yaml:"note"`       // shown with its lease
 
+	// NotAcquiredBy is for a call that only creates a lock object. It lists the methods and fields
+	// that inspect or release that object.
+	NotAcquiredBy []string `yaml:"not-acquired-by"`
+
 	// LastResort marks a call that is a lock only in a file without another lock call.
 	LastResort bool `yaml:"last-resort"`
 	// Session marks a call that is no lock, but sets a value for many.
@@ -71,7 +75,7 @@ type LeaseArgument struct {
 
 	Unit        string `yaml:"unit"`         // of a bare number
 	UnitFollows bool   `yaml:"unit-follows"` // the next argument is the unit
-	ZeroIsNone  bool   `yaml:"zero-is-none"` // 0 means the same as no lease
+	ZeroIsNone  bool   `yaml:"zero-is-none"` // 0 and null mean the same as no lease
 
 	// Listed makes the argument a setting called Name for every product, whatever the receiver
 	// is. Releases up to 0.13.0 read these, so suites have pins under that name.

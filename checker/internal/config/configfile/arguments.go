@@ -119,11 +119,12 @@ func (c *source) isWord(s span, word string) bool {
 	return s.end-s.start == 1 && c.at(s.start).isString() && strings.EqualFold(c.at(s.start).content, word)
 }
 
-// hasWord reports whether the arguments have a word, as in "NX" or nx=True.
+// hasWord reports whether the arguments have a word, as in "NX", or an option of that name that may be true.
 func (c *source) hasWord(args []argument, word string) bool {
 	return slices.ContainsFunc(args, func(arg argument) bool {
-		isTrue := arg.value.end-arg.value.start == 1 && strings.EqualFold(c.at(arg.value.start).text, "true")
-		return c.isWord(arg.value, word) || isTrue && strings.EqualFold(arg.name, word)
+		first := c.at(arg.value.start)
+		isFalse := arg.value.end-arg.value.start == 1 && (first.is("false", "False", "0") || first.is(nullWords...))
+		return c.isWord(arg.value, word) || !isFalse && strings.EqualFold(arg.name, word)
 	})
 }
 

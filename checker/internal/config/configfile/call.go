@@ -99,40 +99,16 @@ func (c *source) isTimeUnit(argument string) bool {
 	return c.units[argument] || timeUnit().MatchString(argument)
 }
 
-// passedTo returns the function that gets the value of an assignment as an argument. It returns ""
-// if there is none, or if the file declares it, since that may pass the value on to a lock.
-func (c *source) passedTo(a *assignment) string {
-	open := a.in.index
-	if object := c.outermostObject(open); object >= 0 {
-		open = c.parents[object]
-	}
-	if c.at(a.token + 1).is("(") {
-		isSetter := a.key.Name == c.at(a.token).text
-		if isSetter {
-			return ""
-		}
-		open = a.token + 1 // an argument by position
-	}
-
-	callee := c.at(open - 1)
-	isCall := c.at(open).is("(") && callee.isName() && !callee.is("const", "var", "return")
-	isOwnMethod := c.at(open-2).is(".") && c.names.isOwn(c.at(open-3).text)
-	if !isCall || a.kind == Fallback || isOwnMethod || c.declaresFunctionNamed(callee.text) && !c.at(open-2).is(".") {
-		return ""
-	}
-	return callee.text
-}
-
-// declaresFunctionNamed reports whether the file declares a function, method or class of that name.
+// declaresFunctionNamed reports whether the file declares a function or method of that name.
 func (c *source) declaresFunctionNamed(name string) bool {
 	if c.functions == nil {
 		c.functions = map[string]bool{}
 		for i, t := range c.tokens {
-			if t.is("(") && c.at(i-1).isName() && !c.at(i-2).is(".") && c.declaresFunction(i) {
+			followsName := t.is("(") && c.at(i-1).isName() && !c.at(i-2).is(".")
+			if followsName && c.opensParameters(i) {
 				c.functions[c.at(i-1).text] = true
 			}
 		}
 	}
-	_, isVariable := c.names.definitions[name] // such as an arrow function
-	return c.functions[name] || c.names.types[name] || isVariable
+	return c.functions[name]
 }

@@ -257,9 +257,7 @@ func (c *source) addAssignments() {
 			}
 		}
 		at.address = cmp.Or(at.address, a.key) // all its names may be empty
-		if s := c.addValue(at, a); s != nil && s.Kind != Call {
-			s.PassedTo = c.passedTo(a)
-		}
+		c.addValue(at, a)
 	}
 }
 

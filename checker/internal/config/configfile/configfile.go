@@ -78,8 +78,6 @@ type Setting struct {
 	Doubt      Doubt
 	Creation   *Creation // that has it among its arguments, if any
 	Object     string    // the variable whose object literal holds it, if any
-	// PassedTo names the function that has it among its arguments, unless the file declares that.
-	PassedTo string
 }
 
 // Binding says how code uses a variable or constant that it declares.
@@ -110,7 +108,8 @@ type Document struct {
 	// Foreign names the language of code whose comments and strings were only guessed.
 	Foreign string
 
-	language *language // of code
+	language *language  // of code
+	flow     *valueFlow // nil without Locks
 }
 
 type parser struct {

@@ -86,6 +86,7 @@ func FuzzParse(f *testing.F) {
 	}
 	f.Add("const A = 2 * B, B = flag.Duration(\"b\", time.Second, \"\")\nf(ttl: A * 3, x: timedelta(hours=1))")
 	f.Add("import redis as kv\nr = kv.Redis()\nr.lock('a', (9 - 1) * 2).set(k, v, {NX: true, ...o}, 'EX', 5)\n[(new WithoutOverlapping(k))->expireAfter(5)]")
+	f.Add("from redis.lock import Lock as L\nT = 5\nclass A(L):\n  def f(self):\n    l: L = r.lock(k, 9, T)\n    l.timeout = 2\n    g(r.lock, RLock::lock)\n    m.lock 'a', 1")
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, name := range []string{"a", "a.yaml", "a.properties", "a.json", "a.toml", "a.xml", "a.tf", "a.go", "a.py", "a.kt", "a.cs", "a.js", "a.php", "a.rb", "a.sql.j2"} {
 			document, err := Parse(name, text)
@@ -95,6 +96,9 @@ func FuzzParse(f *testing.F) {
 			for _, s := range document.Settings {
 				if s.Line < 1 || s.Key == nil || s.Address == nil || s.Part == nil {
 					t.Errorf("%+v", s)
+				}
+				if len(document.Locks) > 0 {
+					document.IsNoLease(&s, document.Locks[0]) // must not panic
 				}
 			}
 		}

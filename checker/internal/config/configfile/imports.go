@@ -1,20 +1,26 @@
 package configfile
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
 
 // imports holds the names that a file takes from other modules.
 type imports struct {
-	paths  map[string]string // by the name in this file, as in "redis.lock.Lock"
-	tokens map[int]bool      // those in the statements, which bind no variable
+	paths   map[string]string // by the name in this file, as in "redis.lock.Lock"
+	aliases map[string]string // see original
+	tokens  map[int]bool      // those in the statements, which bind no variable
 }
 
-// findImports reads the import statements of Python, JavaScript, Go and PHP. The classes of Java
-// have names that are clear without them.
+// original returns the name that a class, function or package has in its own module. That differs
+// from its name in this file if the import gives it an alias.
+func (im imports) original(name string) string { return cmp.Or(im.aliases[name], name) }
+
+// findImports reads the import statements of Python, JavaScript, Go and PHP. The classes of the JVM
+// have names that are clear without them, unless they get an alias.
 func (c *source) findImports() imports {
-	found := imports{map[string]string{}, map[int]bool{}}
+	found := imports{map[string]string{}, map[string]string{}, map[int]bool{}}
 	for i := 0; i < len(c.tokens); i++ {
 		t, start, end := c.tokens[i], i, i
 		switch {
@@ -25,6 +31,8 @@ func (c *source) findImports() imports {
 			end = c.goImport(i, found.paths)
 		case c.language == php && t.is("use") && c.parents[i] < 0:
 			end = c.phpImport(i, found.paths)
+		case (c.language == kotlin || c.language == groovy) && t.is("import"):
+			end = c.jvmAlias(i, found.paths)
 		case c.language.mayBe(javascript) && t.is("import"):
 			end = c.javascriptImport(i, found.paths)
 		case c.language.mayBe(javascript) && t.is("require"):
@@ -35,7 +43,24 @@ func (c *source) findImports() imports {
 		}
 		i = max(i, end-1)
 	}
+
+	for name, path := range found.paths {
+		path = goVersion().ReplaceAllString(path, "")
+		if original := path[strings.LastIndexAny(path, "./")+1:]; original != name {
+			found.aliases[name] = original
+		}
+	}
 	return found
+}
+
+// jvmAlias reads "import a.B as C".
+func (c *source) jvmAlias(i int, paths map[string]string) (end int) {
+	path, end := c.dotted(i+1, ".")
+	if !c.at(end).is("as") {
+		return end
+	}
+	paths[c.at(end+1).text] = path
+	return end + 2
 }
 
 // dotted returns the names from i on that a separator joins, with dots between them, and the index after them.

@@ -26,6 +26,12 @@ func (l *language) mayBe(other *language) bool { return l == other || l == anyC 
 // hasSplat reports whether **options passes a dictionary as named arguments.
 func (l *language) hasSplat() bool { return l == python || l == ruby }
 
+// refersToMethod reports whether the name after an operator can be a method, although no call follows.
+func (l *language) refersToMethod(operator token) bool {
+	dotMeansField := l == java || l == kotlin || l == php
+	return operator.is("::") || operator.is(".") && !dotMeansField
+}
+
 // A quote is one kind of string.
 type quote struct {
 	open, close string

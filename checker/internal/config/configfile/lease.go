@@ -62,9 +62,9 @@ func optionsOf(site callSite, known *knownCall) []argument {
 	return site.args.direct[min(known.OptionsFrom-1, len(site.args.direct)):]
 }
 
-// meansNone reports whether a value stands for a lock that never expires.
+// meansNone reports whether a value has the same effect as a missing lease.
 func (f *lockFinder) meansNone(lease leaseArgument, known *knownCall) bool {
-	if known.Missing != specs.NeverExpires {
+	if known.Missing != specs.NeverExpires && !lease.ZeroIsNone {
 		return false
 	}
 	if lease.value.end-lease.value.start == 1 && f.at(lease.value.start).is(nullWords...) {
@@ -109,7 +109,8 @@ func (f *lockFinder) hidesArguments(site callSite, known *knownCall) bool {
 	isUnknown := func(arg argument) bool {
 		first := f.at(arg.value.start)
 		isString := first.isString() && arg.value.end-arg.value.start == 1
-		isLibraryCall := first.is(known.Words...) && f.calledAt(arg.value) == arg.value.start+3 // redsync.WithTries(1)
+		isLibrary := slices.Contains(known.Words, f.imports.original(first.text))
+		isLibraryCall := isLibrary && f.calledAt(arg.value) == arg.value.start+3 // redsync.WithTries(1)
 		return arg.name == "" && !isString && !isLibraryCall
 	}
 	options, complete := f.flatten(optionsOf(site, known), 0)

@@ -9,8 +9,8 @@ import (
 	"lockcheck/specs"
 )
 
-// A LockCall is a call in code that acquires a lock. Its Setting has only a place, and the key is
-// the name of the method.
+// A LockCall is a call in code that acquires a lock, or another use of such a method; see [LeaseUnread].
+// Its Setting has only a place, and the key is the name of the method.
 type LockCall struct {
 	Setting
 	Spec *specs.Call
@@ -27,6 +27,9 @@ type LockCall struct {
 
 	SetAt     int // in the state [LeaseSetLater], the line that may set an expiry
 	RenewedAt int // the first line on which the file renews such a lock, or 0
+
+	token int  // of its name
+	lease span // the argument, if Lease is set
 }
 
 // LeaseState says what a file shows of the lease of a [LockCall].
@@ -38,6 +41,7 @@ const (
 	LeaseHidden                     // it may be among arguments that the call does not write out
 	LeaseSetLater                   // the call has none, but later code may set one
 	LeaseUnsure                     // the call has none, but may go to a wrapper with a default
+	LeaseUnread                     // the file uses the method without a plain call, or changes the lock afterwards
 )
 
 // A knownCall is an entry of the catalogue, with its patterns.
@@ -73,12 +77,21 @@ func (known *knownCall) appliesTo(l *language) bool {
 // files have no such call.
 type lockFinder struct {
 	*source
-	tracer    func() *tracer
-	lowerText func() string
-	twins     func() map[int]*Key // by the first token of their value
+	imports      imports
+	tracer       func() *tracer
+	lowerText    func() string
+	twins        func() map[int]*Key // by the first token of their value
+	tokensByName func() map[string][]int
 
 	mentioned map[*knownCall]bool
 	chained   map[int]bool // the methods that belong to one lock, as in lock().expireAfter(5)
+	receivers map[receiver]bool
+
+	variables map[lockVariable]*lockUses
+	// ownBrackets holds those of the calls whose lease is known, each with that argument, and those of
+	// their results' methods. The other arguments in them are no leases.
+	ownBrackets  map[int]span
+	idleBrackets map[int]bool // of the calls whose lock is never acquired
 }
 
 // A callSite is a call whose name is in the catalogue.
@@ -89,21 +102,65 @@ type callSite struct {
 
 func (c *source) addLockCalls() {
 	f := &lockFinder{
-		source: c, tracer: sync.OnceValue(c.newTracer), twins: sync.OnceValue(c.keysByValue),
+		source: c, imports: c.findImports(), twins: sync.OnceValue(c.keysByValue), tokensByName: sync.OnceValue(c.indexNames),
 		lowerText: sync.OnceValue(func() string { return strings.ToLower(c.text) }),
-		mentioned: map[*knownCall]bool{}, chained: map[int]bool{},
+		mentioned: map[*knownCall]bool{}, chained: map[int]bool{}, receivers: map[receiver]bool{},
+		variables: map[lockVariable]*lockUses{}, ownBrackets: map[int]span{}, idleBrackets: map[int]bool{},
 	}
-	for i, t := range c.tokens {
-		if t.isName() && c.at(i+1).is("(", "<") && knownCalls()[t.text] != nil {
-			f.examine(i)
+	f.tracer = sync.OnceValue(func() *tracer { return c.newTracer(f.imports) })
+
+	var uncalled []int
+	for i := range c.tokens {
+		if f.entriesAt(i) == nil {
+			continue
+		}
+		if open := f.argumentsAfter(i); open >= 0 {
+			f.examine(i, open)
+		} else {
+			uncalled = append(uncalled, i)
 		}
 	}
 
-	isLastResort := func(call *LockCall) bool { return call.Spec.LastResort }
-	if slices.ContainsFunc(c.Locks, func(call *LockCall) bool { return !isLastResort(call) }) {
-		c.Locks = slices.DeleteFunc(c.Locks, isLastResort)
+	isPlainLock := func(call *LockCall) bool { return !call.Spec.LastResort }
+	hasPlainLock := slices.ContainsFunc(c.Locks, isPlainLock)
+	for _, i := range uncalled {
+		f.examineUncalled(i)
 	}
+	if hasPlainLock {
+		c.Locks = slices.DeleteFunc(c.Locks, func(call *LockCall) bool { return !isPlainLock(call) })
+	}
+	slices.SortStableFunc(c.Locks, func(a, b *LockCall) int { return a.token - b.token })
+
 	f.noteLaterCalls()
+	f.dropIdleCreations()
+	if c.Locks != nil {
+		c.flow = &valueFlow{lockFinder: f}
+	}
+}
+
+// entriesAt returns the catalogue's calls that have the name at i, or the one that it is imported for.
+func (f *lockFinder) entriesAt(i int) []*knownCall {
+	t := f.at(i)
+	if !t.isName() {
+		return nil
+	}
+	if original := f.imports.original(t.text); original != t.text && !f.at(i-1).is(".") {
+		return knownCalls()[original]
+	}
+	return knownCalls()[t.text]
+}
+
+// argumentsAfter returns the bracket of the call whose name is at i, or -1.
+func (c *source) argumentsAfter(i int) int {
+	if c.at(i + 1).is("(") {
+		return i + 1
+	}
+	for j := i + 1; c.at(i+1).is("<") && j < i+maxExpression; j++ { // using<Order>(...)
+		if c.at(j).is(">") && c.at(j+1).is("(") {
+			return j + 1
+		}
+	}
+	return -1
 }
 
 func (c *source) keysByValue() map[int]*Key {
@@ -117,24 +174,19 @@ func (c *source) keysByValue() map[int]*Key {
 }
 
 // examine adds the call whose name is at i, if it fits an entry.
-func (f *lockFinder) examine(i int) {
-	open := i + 1
-	for j := open; f.at(i+1).is("<") && j < i+maxExpression && open == i+1; j++ { // using<Order>(...)
-		if f.at(j).is(">") && f.at(j+1).is("(") {
-			open = j + 1
-		}
-	}
-	if !f.at(open).is("(") || f.at(i-1).is("def", "func", "function", "fun", "class") {
+func (f *lockFinder) examine(i, open int) {
+	if f.at(i-1).is("def", "func", "function", "fun", "class") {
 		return
 	}
 
 	site := callSite{name: i, open: open, args: f.argumentsAt(open)}
-	for _, known := range knownCalls()[f.at(i).text] {
+	for _, known := range f.entriesAt(i) {
 		if known.Session || !known.appliesTo(f.language) || !f.hasShape(site, known) {
 			continue
 		}
 		if call := f.read(site, known); call != nil {
-			f.Locks = append(f.Locks, call)
+			f.receivers[f.receiverOf(i, known)] = true
+			f.addIfAcquired(site, known, call)
 			return
 		}
 	}
@@ -143,7 +195,9 @@ func (f *lockFinder) examine(i int) {
 // hasShape reports whether a call has the receiver and the arguments that an entry requires.
 func (f *lockFinder) hasShape(site callSite, known *knownCall) bool {
 	hasReceiver := f.at(site.name - 1).is(".")
-	isOwnMethod := hasReceiver && f.names.isOwn(f.at(site.name-2).text) && !f.at(site.name-3).is(".")
+	isOnItself := hasReceiver && f.names.isOwn(f.at(site.name-2).text) && !f.at(site.name-3).is(".")
+	// A method that the file does not declare is inherited, perhaps from the library.
+	isOwnMethod := isOnItself && f.declaresFunctionNamed(f.at(site.name).text)
 	if !known.Function && (!hasReceiver || isOwnMethod) {
 		return false
 	}
@@ -153,10 +207,14 @@ func (f *lockFinder) hasShape(site callSite, known *knownCall) bool {
 	if tooFew || known.MaxArguments > 0 && n > known.MaxArguments {
 		return false
 	}
+	return f.hasRequiredWords(site.args, known)
+}
+
+func (f *lockFinder) hasRequiredWords(list argumentList, known *knownCall) bool {
 	if len(known.Requires) == 0 {
 		return true
 	}
-	args, _ := f.flatten(site.args.direct, 0)
+	args, _ := f.flatten(list.direct, 0)
 	return !slices.ContainsFunc(known.Requires, func(word string) bool { return !f.hasWord(args, word) })
 }
 
@@ -184,9 +242,11 @@ func (f *lockFinder) read(site callSite, known *knownCall) *LockCall {
 		call.Argument, call.Twin = lease.LeaseArgument, f.twins()[lease.value.start]
 	}
 	if hasLease && !f.meansNone(lease, known) {
-		call.Lease = f.leaseSetting(site, call, lease)
+		call.Lease, call.lease = f.leaseSetting(site, call, lease), lease.value
 	} else {
-		call.State = f.stateWithoutLease(site, known, isOwner)
+		// A lease would be taken for the library's, and so is an argument that asks for its default.
+		asksForDefault := hasLease && known.Missing == specs.LibraryDefault
+		call.State = f.stateWithoutLease(site, known, isOwner || asksForDefault)
 	}
 	if call.State == LeaseSetLater {
 		call.SetAt = call.Line
@@ -232,7 +292,7 @@ func (f *lockFinder) newCall(site callSite, known *knownCall) *LockCall {
 	at := f.file
 	at.address = f.labels[site.name]
 	at = at.item(job).item(name.text)
-	call := &LockCall{Spec: known.Call, Holder: job, Argument: known.Leases[0], Setting: Setting{
+	call := &LockCall{Spec: known.Call, Holder: job, Argument: known.Leases[0], token: site.name, Setting: Setting{
 		Key: f.file.key.below("").below(name.text), Address: at.address, Part: at.part, Job: job, Line: name.line, Kind: Call,
 		Creation: f.creations[site.open],
 	}}
@@ -245,8 +305,8 @@ func (f *lockFinder) newCall(site callSite, known *knownCall) *LockCall {
 // holderOf returns the name of the function or class around the token at i.
 func (c *source) holderOf(i int) string {
 	label := c.labels[i]
-	for j := i; j > i-maxExpression && label != nil && c.at(j).line == c.at(i).line; j-- {
-		if c.at(j).is("=", ":=") && c.at(j-1).is(label.Name) { // the variable that gets the result
+	for j := i + 1; j > i-maxExpression && label != nil && c.at(j-1).line == c.at(i).line; j-- {
+		if c.at(j).is("=", ":=") && c.at(j-1).is(label.Name) { // the line's label is what it assigns
 			label = label.Parent
 			break
 		}

@@ -40,8 +40,8 @@ const (
 	maxSteps = 32
 )
 
-func (c *source) newTracer() *tracer {
-	t := &tracer{source: c, imports: c.findImports(), uses: map[string][]int{}, origins: map[string]*nameOrigins{}}
+func (c *source) newTracer(imports imports) *tracer {
+	t := &tracer{source: c, imports: imports, uses: map[string][]int{}, origins: map[string]*nameOrigins{}}
 	for i, token := range c.tokens {
 		if token.isName() && !c.at(i+1).is(".", "(") && !t.imports.tokens[i] {
 			t.uses[token.text] = append(t.uses[token.text], i)
@@ -54,7 +54,7 @@ func (c *source) newTracer() *tracer {
 // name, such as locks[0], its first name is empty.
 func (c *source) chainTo(i int) chain {
 	ch := chain{[]string{c.at(i).text}, i}
-	for c.at(ch.first-1).is(".", `\`) {
+	for c.at(ch.first-1).is(".", "::", `\`) {
 		j := ch.first - 2
 		for c.at(j).is("?", "!") && j > ch.first-5 { // a?.b and a!!.b
 			j--

@@ -22,21 +22,28 @@ type lock struct {
 	key *configfile.Key
 	// ignored says that a pin keeps its lease out of the check.
 	ignored bool
+	// mayGetStuck says that no check may promise a takeover. reportLocks sets it.
+	mayGetStuck bool
 }
 
 // A lockView is the part of a [view] that is about the product's calls.
 type lockView struct {
 	selectedLocks, unselectedLocks []lock
+	lineSelectsLock                bool
 
 	leases      map[*configfile.Key]candidate // of the selected locks
 	otherLeases map[*configfile.Key]bool      // those of them that the result is not about
 	// unread holds the settings that were dropped, and that no alternative checks either.
-	unread map[*configfile.Key]bool
+	unread         map[*configfile.Key]bool
+	noLeases       map[*configfile.Key]bool // see dropOtherLibraries
+	possibleLeases []candidate              // see setAsidePossibleLeases
+	namedLeases    []candidate              // the settings that give the lease, but not in a call
 	// hasNamedLease says that a selected setting gives the lease under one of the option's names.
 	hasNamedLease bool
 
 	defaultSettings []candidate                   // for the locks that have no value of their own
 	byJob           map[string][]candidate        // see settingsOfJob
+	problems        []string                      // of the selected locks; see rivalsOf
 	creationsNamed  map[*configfile.Creation]bool // that warnOfOtherCreations has dealt with
 }
 
@@ -58,6 +65,11 @@ func (l lock) name() string {
 
 func (l lock) neverExpires() bool {
 	return l.State == configfile.LeaseAbsent && l.Spec.Missing == specs.NeverExpires
+}
+
+// mayNeverExpire reports whether the lock never expires, unless it goes through a wrapper that sets a lease.
+func (l lock) mayNeverExpire() bool {
+	return l.State == configfile.LeaseUnsure && l.Spec.Missing == specs.NeverExpires
 }
 
 // hasDefaultOption reports whether the default lease is an option of its own, as Redisson's watchdog is.
@@ -132,7 +144,7 @@ func (v *view) isChosen(c candidate) bool {
 // selectLocks fills in the locks that the selectors and pins leave, with their leases.
 func (v *view) selectLocks() {
 	v.leases, v.unread = map[*configfile.Key]candidate{}, map[*configfile.Key]bool{}
-	v.creationsNamed = map[*configfile.Creation]bool{}
+	v.noLeases, v.creationsNamed = map[*configfile.Key]bool{}, map[*configfile.Creation]bool{}
 	if v.locks == nil {
 		return
 	}
@@ -147,13 +159,13 @@ func (v *view) selectLocks() {
 		lease, hasLease := kept[l.key]
 		return v.selection.hasLine(l.call()) || hasLease && v.selection.hasLine(lease)
 	}
-	selectsLock := slices.ContainsFunc(v.locks, isOnLine)
-	selectsLine := selectsLock || slices.ContainsFunc(v.kept, v.selection.hasLine)
+	v.lineSelectsLock = slices.ContainsFunc(v.locks, isOnLine)
+	selectsLine := v.lineSelectsLock || slices.ContainsFunc(v.kept, v.selection.hasLine)
 	unselected := map[*configfile.Key]bool{}
 	for _, l := range v.locks {
 		lease, hasLease := kept[l.key]
 		isKept := hasLease || l.key == nil && !l.ignored && v.selection.keeps(l.call())
-		lineExcludes := !isOnLine(l) && (selectsLock || selectsLine && !hasLease)
+		lineExcludes := !isOnLine(l) && (v.lineSelectsLock || selectsLine && !hasLease)
 		if !isKept || lineExcludes {
 			v.unselectedLocks = append(v.unselectedLocks, l)
 			unselected[l.key] = true
@@ -185,67 +197,6 @@ func (v *view) usesDefault(l lock) bool {
 	return l.State == configfile.LeaseAbsent && !l.neverExpires()
 }
 
-// fileLocks says what the selected locks of one file have in common.
-type fileLocks struct {
-	// open says that one of them may get a value from anywhere in the file, such as through a variable.
-	open    bool
-	expires bool // one of them does, or may
-}
-
-func (v *view) locksByFile() map[*file]fileLocks {
-	byFile := map[*file]fileLocks{}
-	for _, l := range v.selectedLocks {
-		lease := v.leases[l.key]
-		isComputed := l.Lease != nil && !lease.isValid()
-		all := byFile[l.in]
-		all.open = all.open || isComputed || l.State == configfile.LeaseHidden || l.State == configfile.LeaseSetLater
-		all.expires = all.expires || !l.neverExpires()
-		byFile[l.in] = all
-	}
-	return byFile
-}
-
-// dropStrayValues drops the values that only have a common name for a lease, in a file whose calls
-// show what the leases are.
-func (v *view) dropStrayValues(isStray func(candidate, fileLocks) bool) {
-	byFile := v.locksByFile()
-	v.drop(func(c candidate) bool {
-		locks, hasLocks := byFile[c.in]
-		_, isLease := v.leases[c.Key]
-		if !hasLocks || isLease || !c.option.Generic || c.option.Flag != v.locks[0].option.Flag || v.isChosen(c) || !isStray(c, locks) {
-			return false
-		}
-		v.unread[c.Key] = !c.in.confirmed[c.Key] // a suite of 0.13.0 may pin it as read
-		return true
-	})
-}
-
-// dropOtherLibraries drops a value in another library's call, such as the timeout of a file lock.
-func (v *view) dropOtherLibraries() {
-	v.dropStrayValues(func(c candidate, locks fileLocks) bool {
-		mayReachLock := c.in.confirmed[c.Key] && locks.open
-		if c.PassedTo == "" || mayReachLock {
-			return false
-		}
-		v.note(c, c.place()+": "+c.keyName()+" is not the lease, because "+phrase.Quote(c.PassedTo)+" is no lock call of this product", "")
-		return true
-	})
-}
-
-// dropUnusedLeases drops a constant or field that no lock call can get.
-func (v *view) dropUnusedLeases() {
-	v.dropStrayValues(func(c candidate, locks fileLocks) bool {
-		isPinned := c.in.confirmed[c.Key]
-		if locks.open || isPinned && locks.expires {
-			return false
-		}
-		if c.isValid() && !isPinned {
-			v.note(c, "", c.origin()+" is the lease of no lock call in the file. The result assumes that no other lock gets it.")
-		}
-		return true
-	})
-}
-
 // dropMissingLeases drops an argument which says that its lock has no lease, such as timeout=None.
 func (v *view) dropMissingLeases() {
 	missing := map[*configfile.Key]bool{}
@@ -263,12 +214,12 @@ func (v *view) chooseLease() {
 	if v.selectedLocks == nil {
 		return
 	}
-	var leases, named []candidate // of the calls, and the other settings of the same flag
+	var leases []candidate // of the calls
 	for _, c := range v.kept {
 		if _, isLease := v.leases[c.Key]; isLease {
 			leases = append(leases, c)
 		} else if v.setsLease(c) {
-			named = append(named, c)
+			v.namedLeases = append(v.namedLeases, c)
 		}
 		if c.job == jobDefault || v.isDefaultLease(c) {
 			v.defaultSettings = append(v.defaultSettings, c)
@@ -277,7 +228,7 @@ func (v *view) chooseLease() {
 
 	v.defaultSettings = distinct(v.defaultSettings)
 
-	isOther := v.otherLeaseTest(leases, distinct(named))
+	isOther := v.otherLeaseTest(leases, distinct(v.namedLeases))
 	v.otherLeases = map[*configfile.Key]bool{}
 	for _, c := range leases {
 		if isOther(c) {
@@ -287,13 +238,19 @@ func (v *view) chooseLease() {
 	v.drop(func(c candidate) bool { return v.otherLeases[c.Key] })
 }
 
+// givesOnlyDefault reports whether a flag gives the lease of the locks on the default, and leaves the others theirs.
+func (v *view) givesOnlyDefault() bool {
+	first := v.selectedLocks[0]
+	return first.hasDefaultOption() && v.given[first.Spec.DefaultOption] != "" && slices.ContainsFunc(v.selectedLocks, v.usesDefault)
+}
+
 // otherLeaseTest returns a test for the leases that the result is not about. What it leaves is
 // a conflict if it differs, and an error if it is computed.
 func (v *view) otherLeaseTest(leases, named []candidate) func(candidate) bool {
 	first := v.selectedLocks[0]
 	if first.hasDefaultOption() && slices.ContainsFunc(v.selectedLocks, v.usesDefault) {
 		// The user gives the default, so the question is about the locks that get it.
-		if v.given[first.Spec.DefaultOption] != "" {
+		if v.givesOnlyDefault() {
 			return func(c candidate) bool { return !c.isValid() || v.setsLease(c) }
 		}
 		differs := func(c candidate) bool {

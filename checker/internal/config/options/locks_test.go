@@ -30,6 +30,12 @@ func redisson(text, want string) scenario {
 var leaseCalls = []scenario{
 	redisPy("r.lock('a', 9)", "--ttl 9s"),
 	redisPy("from redis.lock import Lock as Lock\nLock(r, 'a', 9)", "--ttl 9s | a.py:2: Lock.timeout 9"),
+	redisPy("from redis.lock import Lock as Held\nHeld(r, 'a', 9)", "--ttl 9s | a.py:2: Held.timeout 9"),
+	laravel("use Illuminate\\Queue\\Middleware\\WithoutOverlapping as Alone;\nreturn [new Alone($id, 5, 9)];", "--ttl 9s"),
+	one("shedlock-jdbc", "A.kt", "import shedlock.core.LockConfiguration as C\nrun(C(now(), \"a\", Duration.ofMinutes(9), least))", "--lock-at-most-for 9m"),
+	nodeRedlock("class Locks extends Redlock {\n  a() { return this.acquire(keys, 9000) }\n}", "--ttl 9000ms"),
+	one("redis", "a.py", "r.set(key, token, nx=1, ex=9)", "--ttl 9s"),
+	one("redis", "a.js", "r.set(key, token, {NX: exclusive, EX: 9})", "--ttl 9s"),
 	redisPy("r.lock(f("+strings.Repeat("a, ", 30)+"), 9)", "--ttl 9s"),
 
 	laravel("Cache::store('redis')->lock('a', seconds: 9);", "--ttl 9s"),
@@ -129,7 +135,19 @@ var callsWithoutLease = []scenario{
 	laravel("return new WithoutOverlapping('a');", "a.php:1: | other code may set one"),
 	laravel("return [new WithoutOverlapping('a'),\n(new WithoutOverlapping('b'))->expireAfter(9)];", "?a.php:1: this lock never expires"),
 
+	// A lock object may be acquired unless the file has all its uses.
+	redisPy(pythonClient+"def f():\n    l = r.lock('a')\n    if not l.locked():\n        l.acquire()", "a.py:4:"+never),
+	redisPy(pythonClient+"def f():\n    l = r.lock('a')\n    l.locked()\n    return l", "a.py:4:"+never),
+	redisPy(pythonClient+"def f():\n    with r.lock('a') as l:\n        l.owned()", "a.py:4:"+never),
+	redisPy(pythonClient+"def f():\n    k = l = r.lock('a')\n    l.owned()", "a.py:4:"+never),
+	redisPy(pythonClient+"def f(self):\n    self.l = r.lock('a')\n    self.l.locked()", "a.py:4:"+never),
+	redisPy(pythonClient+"l = r.lock('a')\nl.locked()", "a.py:3:"+never),
+	redisPy(pythonClient+"class A:\n    l = r.lock('a')\n    l.locked()", "a.py:4:"+never),
+
 	// A default is checked only if no other file can set it.
+	one("symfony", "a.php", "<?php $factory->createLock('a', null)->acquire();", " | a.php:1: this lock has no ttl, so it gets the default"),
+	one("symfony", "a.php", "<?php $factory->createLock('a', ttl: 0)->acquire();", " | a.php:1: this lock has no ttl, so it gets the default"),
+	one("redsync", "a.go", "import sync \"github.com/go-redsync/redsync/v4\"\nsync.New(pool).NewMutex(name, sync.WithTries(1))", " | so it gets the default"),
 	one("redsync", "a.go", "import \"github.com/go-redsync/redsync/v4\"\nrs := redsync.New(pool)\nrs.NewMutex(name, redsync.WithTries(1))", " | a.go:3: this lock has no WithExpiry, so it gets the default"),
 	one("redsync", "a.go", "import \"github.com/go-redsync/redsync/v4\"\nlocks.NewMutex(name)", "a.go:2: | does not show whose NewMutex | with --expiry"),
 	redisson("RLock l = find();\nl.tryLock(5, TimeUnit.SECONDS);", "A.java:3: | it is renewed | with --lockWatchdogTimeout"),
@@ -173,13 +191,15 @@ func TestCallsThatAreNoLock(t *testing.T) {
 		redisson("helper.tryLock(key);", "A.java"+none),
 		one("redisson", "A.java", "l.lock();", "A.java"+none),
 		redisPy("import portalocker\nportalocker.lock(file)", "a.py"+none),
-		redisPy("from threading import Lock\nLock(a, b)\nself.lock('a')", "a.py"+none),
+		redisPy("from threading import Lock\nLock(a, b)", "a.py"+none),
+		redisPy("class A:\n    def lock(self, name): pass\n    def f(self):\n        self.lock('a')", "a.py"+none),
+		redisPy("from threading import Lock as Held\nHeld(a, b)", "a.py"+none),
 		nodeRedlock("semaphore.acquire(1, 5)", "a.ts"+none),
 		nodeRedlock("import 'redlock'\nconst s = new Semaphore(3)\ns.acquire(1, 5)", "a.ts"+none),
 		nodeRedlock("import 'redlock'\nqueue.acquire(['a'], () => run())", "a.ts"+none),
 		one("redislock", "a.go", "pool.Obtain(ctx, key, time.Second, wait)", "a.go"+none),
 		laravel("Cache::get('a');\nDB::table('a')->lock('for update');", "a.php"+none),
-		one("redis", "a.py", "r.set(key, value, ex=9)\nr.set(key, value, nx=False, ex=9)", "a.py"+none),
+		one("redis", "a.py", "r.set(key, value, ex=9)\nr.set(key, value, nx=False, ex=9)\nr.set(key, value, nx=0, ex=9)", "a.py"+none),
 		one("redis", "a.go", "const ttl = 1500 * time.Millisecond\nc.Do(\"SET\", k, v, \"NX\", \"EX\", int(ttl/time.Second))", "a.go:2: Do.EX is computed"),
 		one("redis", "a.go", "const ttl = time.Minute\nc.Do(\"SET\", k, v, \"NX\", \"PX\", int(ttl/time.Second))", "a.go:2: Do.PX is computed"),
 
@@ -197,11 +217,15 @@ func TestCallsThatAreNoLock(t *testing.T) {
 }
 
 func TestValuesThatAreNoLease(t *testing.T) {
-	const fileLock = "FileLock(path, timeout=120)\n"
+	const fileLock = "import filelock; filelock.FileLock(path, timeout=120)\n"
 	for _, s := range []scenario{
 		redisPy(fileLock+"r.lock('a', 9)", "--ttl 9s | a.py:1: FileLock.timeout is not the lease"),
 		redisPy(pythonClient+fileLock+"r.lock('a')", "a.py:4:"+never),
-		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nFileLock(path, LOCK_TIMEOUT)\nr.lock('a')", "a.py:5:"+never),
+		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nfrom filelock import FileLock as F; F(path, LOCK_TIMEOUT)\nr.lock('a')", "a.py:5:"+never),
+		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nr.lock('a')", "a.py:4:"+never),
+		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nr.lock('a').acquire(True, LOCK_TIMEOUT)", "a.py:4:"+never),
+		redisPy("r.lock('a', 9)\nconnect(db_lock_timeout=2)", "--ttl 9s | only ends like"),
+		redisPy("r.lock('a', 9)\napp_lock('b', timeout=9)", "--ttl 9s | !caveat"),
 		redisPy(fileLock+"def f(timeout):\n    r.lock('a', timeout=timeout)", "a.py:3: lock.timeout is computed"),
 		redisPy("import portalocker\nportalocker.lock(file, 2)\nr.lock('a', 9)", "--ttl 9s"),
 		redisPy("LOCK_TIMEOUT = 5\nr.lock('a', 9, blocking_timeout=LOCK_TIMEOUT)", "--ttl 9s | LOCK_TIMEOUT 5 is the lease of no lock call"),
@@ -216,6 +240,66 @@ func TestValuesThatAreNoLease(t *testing.T) {
 		nodeRedlock("const LOCK_DURATION = 9\nredlock.acquire(keys, LOCK_DURATION * 1000)", "--ttl 9000ms"),
 		nodeRedlock("const LOCK_DURATION = 9000\nredlock.acquire(keys, limit ?? LOCK_DURATION)", "?a.ts:2: this lock has a lease that lockcheck cannot compute | --ttl 9s"),
 	} {
+		s.check(t)
+	}
+}
+
+func TestLocksThatAreNeverAcquired(t *testing.T) {
+	const held = pythonClient + "r.lock('a', 9)\n"
+	for _, s := range []scenario{
+		redisPy(held+"r.lock('a').locked()", ""),
+		redisPy(held+"r.lock('a', timeout=None).locked()", ""),
+		redisPy(held+"r.lock('a', timeout=1).owned()", ""),
+		redisPy(held+"def f():\n    l = r.lock('a')\n    l.local.token = t\n    l.release()\ndef g(l):\n    l.acquire()", ""),
+		redisPy(held+"def f():\n    l: Lock = r.lock('a')\n    return l.locked()", ""),
+		laravel("Cache::lock('a', 9)->get();\nCache::lock('a')->forceRelease();", ""),
+		laravel("Cache::lock('a', 9)->get();\nfunction f() {\n  $l = Cache::lock('a', 0, $owner);\n  $l?->release();\n}", ""),
+		one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(9*time.Second))\nrs.NewMutex(a).Unlock()", ""),
+		redisPy(pythonClient+"app_lock('a', timeout=9)\nr.lock('a').locked()", ""),
+		one("redis", "a.py", pythonClient+"r.set(k, v, nx=True, ex=9)\nr.lock('a').locked()", ""),
+	} {
+		s.want = "--ttl 9s | !caveat"
+		s.check(t)
+		if settings, _ := s.read([]string{s.args}); settings.Alternatives() != nil {
+			t.Errorf("%q has another lock", s.files)
+		}
+	}
+}
+
+// unreadUses has ways to acquire or change a lock without a plain call.
+var unreadUses = []scenario{
+	redisPy(pythonClient+"r.lock('a', 9)\nmake = partial(redis.Redis().lock, timeout=2)", "?a.py:4: this lock has no plain call of lock"),
+	redisPy("store.lock('a', 9)\nmake = store.lock", "?a.py:2: | no plain call"),
+	redisPy("from redis.lock import Lock\nr.lock('a', 9)\nclass Mine(Lock): pass", "?a.py:3: | no plain call of Lock"),
+	redisPy("def f():\n    l = r.lock('a', 9)\n    l.timeout = 2", "?a.py:3: the lock in f gets another lease through timeout"),
+	redisPy("def f():\n    with r.lock('a', 9) as l:\n        l.timeout /= 2", "?a.py:3: | gets another lease"),
+	redisson("RLock l = find();\nl.lock(9, SECONDS);\nall.forEach(RLock::lock);", "?A.java:4: | no plain call"),
+	one("redlock-rb", "a.rb", "a.lock('a', 9000)\n@other.lock! 'b', 2000 do\nend", "?a.rb:2: | no plain call"),
+	one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(time.Hour))\nrun(rs.NewMutex)", "?a.go:3: | no plain call"),
+
+	// If only the calls say which lease to check, each must be understood.
+	nodeRedlock("redlock.acquire(keys, 9000)\nconst take = redlock.acquire.bind(redlock)", "a.ts:2: | no plain call | 'a.ts#L1' | with --duration"),
+	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nto_thread(r.set, b, t, nx=True, ex=2)", "a.py:2: | no plain call of set"),
+	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)\nr.expire(b, 2)", "a.py:2: | line 3 may set one"),
+	laravel("$m = new WithoutOverlapping('a', 5, 9);\n$m->expireAfter(2);", "a.php:2: | gets another lease through expireAfter"),
+	redisPy("r.lock('a', 9)\nr.lock('b', 5)\nr.lock('c', **options)", "a.py:3:"+hidden),
+}
+
+func TestUsesThatAreNoPlainCall(t *testing.T) {
+	for _, s := range unreadUses {
+		s.check(t)
+	}
+
+	// These only have the name of a lock call.
+	for _, s := range []scenario{
+		redisPy("r.lock('a', 9)\nwith self.lock, job.lock: pass\nsock.timeout = 2", "--ttl 9s"),
+		redisPy("from redis.lock import Lock\ndef f(a: Lock, b: Union[Lock, None]) -> Lock:\n    return r.lock('a', 9)", "--ttl 9s"),
+		redisson("RedissonProperties p;\nl.lock(9, SECONDS);\nf(p.lock);", "--renewal off --ttl 9s"),
+		one("redlock-rb", "a.rb", "a.lock('a', 9000)\nUser.lock.find(1)\nf(User.lock, 1)", "--ttl 9s"),
+		one("redis", "a.js", nodeClient+"r.set(a, t, 'EX', 9, 'NX')\npromisify(r.set)", "--ttl 9s"),
+		one("shedlock-jdbc", "A.java", "import a.SchedulerLock;\n@SchedulerLock(name = \"a\", lockAtMostFor = \"9m\")", "--lock-at-most-for 9m"),
+	} {
+		s.want += " | !caveat"
 		s.check(t)
 	}
 }
@@ -254,6 +338,18 @@ func TestSeveralLocks(t *testing.T) {
 		{one("shedlock-redis", "A.java", jobs, "?A.java:2: the job b has no lockAtMostFor | does not cover it | --ttl 1h;"), ""},
 		{one("shedlock-jdbc", "A.java", jobs+`@EnableSchedulerLock(defaultLockAtMostFor = "10m")`, "--lock-at-least-for 30m --lock-at-most-for 1h"), "--lock-at-most-for 10m"},
 
+		{one("symfony", "a.php", "<?php $f->createLock('a', 900);\n$f->createLock('b', null);", "?a.php:2: | gets the default | --ttl 15m;"), "default"},
+		{redisPy("store.lock('a', 9)\nstore.lock('b', timeout=None)", "?a.py:2:"+mayNever), "never"},
+		{one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)", "?a.py:2:"+mayNever), "never"},
+
+		// A value that may reach a lock through an unknown function is checked too.
+		{redisPy("from app import app_lock\nr.lock('a', 9)\napp_lock('b', timeout=2)", "?a.py:3: app_lock.timeout 2 may be the lease | --ttl 9s;"), "--ttl 2s"},
+		{redisPy("LOCK_TIMEOUT = 2\nr.lock('a', 9)\nguard('b', LOCK_TIMEOUT)", "?a.py:1: | may be the lease | --ttl 9s;"), "--ttl 2s"},
+		{redisPy("import filelock\nLOCK_TIMEOUT = 2\nr.lock('a', 9)\nfilelock.FileLock(p, timeout=LOCK_TIMEOUT)\nguard(LOCK_TIMEOUT)", "?a.py:2: | may be the lease"), "--ttl 2s"},
+		{redisPy("r.lock('a', 9)\nredis_lock('b', timeout=f())", "a.py:2: redis_lock.timeout is computed"), ""},
+		{nodeRedlock("redlock.acquire(keys, 9000)\nwithLock(key, {duration: 2000})", "?a.ts:1: | has a lease of 9000ms | --ttl 2s;"), "--ttl 9000ms"},
+		{nodeRedlock("export const LOCK_DURATION = 2000\nredlock.acquire(keys, 9000)", "?a.ts:1: | may be the lease | --ttl 9000ms;"), "--ttl 2s"},
+
 		// A call that only the catalogue identifies never conflicts with a value that has the option's name.
 		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "?a.go:1: | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), "--ttl 1s"},
 		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, config.TTL, nil)", "?a.go:1: | cannot compute | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), ""},
@@ -281,7 +377,7 @@ func TestSeveralLocks(t *testing.T) {
 // FuzzLockCalls checks that no call makes the reader panic, that a source points at its text, and
 // that the flags which a refusal names settle it.
 func FuzzLockCalls(f *testing.F) {
-	samples := slices.Concat(leaseCalls, callsWithoutLease)
+	samples := slices.Concat(leaseCalls, callsWithoutLease, unreadUses, severalLeases)
 	for i, s := range samples {
 		f.Add(uint(i), s.files[s.args], "f")
 	}

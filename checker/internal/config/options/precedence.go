@@ -19,6 +19,7 @@ func (v *view) applyPrecedence() {
 	v.dropMissingLeases()
 	v.dropOtherLibraries()
 	v.dropConstants()
+	v.setAsidePossibleLeases()
 	v.dropUnusedLeases()
 	v.dropUnselectedLines()
 	v.dropMergedKeys()
@@ -68,6 +69,9 @@ func (v *view) dropConstants() {
 	for _, c := range v.named {
 		if _, isSelected := v.leases[c.Key]; c.byCall && (!isSelected || c.isUnpinned()) {
 			continue // the constant stands for it
+		}
+		if v.noLeases[c.Key] {
+			continue // a lock may get its constant too
 		}
 		for _, key := range c.uses() {
 			used[use{key, c.option}] = true
@@ -220,7 +224,10 @@ func (v *view) noteDefault(c, job candidate) {
 
 // dropLongerKeys prefers retryPeriod to dnsRetryPeriod. A longer key that only adds the
 // product's name, as an environment variable does, is the same setting and so conflicts.
-func (v *view) dropLongerKeys() {
+func (v *view) dropLongerKeys() { v.drop(v.longerKeyTest()) }
+
+// longerKeyTest returns the test of dropLongerKeys, which also notes each setting that it accepts.
+func (v *view) longerKeyTest() func(candidate) bool {
 	isForeign := func(c candidate) bool {
 		return c.extra != "" && !concernsLock(*c.option, c.extra) &&
 			slices.ContainsFunc(strings.Fields(c.extra), func(word string) bool { return !slices.Contains(v.vocabulary, word) })
@@ -236,7 +243,7 @@ func (v *view) dropLongerKeys() {
 		}
 	}
 	isNew := v.newInOverlay()
-	v.drop(func(c candidate) bool {
+	return func(c candidate) bool {
 		winner, hasExact := ofOption(exact, c.option)
 		switch {
 		case c.extra == "" || c.negated || isNew(c) || c.in.confirmed[c.Key]:
@@ -251,7 +258,7 @@ func (v *view) dropLongerKeys() {
 		}
 		v.note(c, "", fmt.Sprintf("%s: %s only ends like %s. The result assumes that it is another setting.", c.place(), c.keyName(), c.name))
 		return true
-	})
+	}
 }
 
 // newInOverlay returns a test for a longer key that may be meant to override the exact one. It

@@ -20,14 +20,14 @@ import (
 //
 //   - candidate.go finds the settings that have an option's name;
 //   - selection.go, profile.go and layers.go keep those that the user selects and no later file overrides;
-//   - precedence.go drops those that another one takes precedence over, and locks.go those that
-//     the lock calls in code do not get;
+//   - precedence.go drops those that another one takes precedence over, and locks.go and stray.go
+//     those that the lock calls in code do not get;
 //   - this file applies the rest, and conflict.go says how to choose if they disagree;
 //   - overlay.go rejects values that a later file may replace, and gap.go, doubt.go and folder.go
 //     warn of others that may not be the deployed ones;
 //   - uncovered.go names the lock calls with another lease, and alternative.go lists those and what
 //     may be deployed instead, which a SAFE must cover too;
-//   - remedy.go finds the flags that a refusal names.
+//   - remedy.go finds the flags that a refusal names, and lockchoice.go the selectors of single locks.
 //
 // These steps only guess what a program reads. In a gate, the pins of pins.go overrule them.
 
@@ -128,6 +128,9 @@ func (r *reader) readValues() (v *view, unset []specs.Option, err error) {
 		return nil, nil, err
 	}
 	if err := v.requireLease(); err != nil {
+		return nil, nil, err
+	}
+	if err := v.requireClearLeases(); err != nil {
 		return nil, nil, err
 	}
 	if err := r.reportMentions(v); err != nil {

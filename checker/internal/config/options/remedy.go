@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
@@ -125,7 +126,7 @@ func (r *reader) noOptions(v *view) error {
 func (r *reader) otherProduct() string {
 	for _, f := range r.files {
 		for _, call := range f.Locks {
-			if !call.Spec.IsOf(r.product) {
+			if !call.Spec.IsOf(r.product) && call.State != configfile.LeaseUnread {
 				return fmt.Sprintf("for the %s at %s:%d, check %s", call.Key.Name, f.name, call.Line, call.Spec.Entries[0])
 			}
 		}

@@ -124,3 +124,46 @@ func TestFlagForFileWithoutOptionsWarns(t *testing.T) {
 		t.Errorf("no warning in %v", settings.Caveats)
 	}
 }
+
+// severalLeases has files in which a check of one lock may be refused because of another.
+var severalLeases = []scenario{
+	redisPy(pythonClient+"def a():\n    r.lock('a', 9)\ndef b():\n    r.lock('b')", ""),
+	redisPy("class A:\n    def a():\n        r.lock('a', 5)\n    def b():\n        r.lock('b', 7)\nclass B:\n    def c():\n        r.lock('c', 9)", ""),
+	redisPy("class A:\n    def a():\n        r.lock('a', 5)\n    def b():\n        r.lock('b', f())\ndef c():\n    r.lock('c', g())", ""),
+	redisPy("def a():\n    r.lock('a', 9)\n    app_lock('b', timeout=2)", ""),
+	redisson("class A {\n  void a(RLock l) {\n    l.lock(600, SECONDS);\n  }\n  void b(RLock l) {\n    l.lock();\n  }\n}", ""),
+	one("redsync", "a.go", "func a(rs *redsync.Redsync) {\n\trs.NewMutex(a, redsync.WithExpiry(time.Hour))\n\trs.NewMutex(b)\n}", ""),
+	two("redis-py", ".py", "r.lock('a', 9)\nr.lock('b', 7)", "r.lock('c', 5)", ""),
+	{"redisson", map[string]string{
+		"A.java": "class A {\n  void a(RLock l) {\n    l.lock(600, SECONDS);\n  }\n  void b(RLock l) {\n    l.lock();\n  }\n}",
+		"a.yml":  "lockWatchdogTimeout: 9000",
+	}, "A.java a.yml", ""},
+}
+
+func TestOfferedSelectorsLeaveOneLease(t *testing.T) {
+	for _, s := range severalLeases {
+		settings, err := s.read(strings.Fields(s.args))
+		refusals := []error{err}
+		if err == nil {
+			refusals = nil
+			for _, a := range settings.Alternatives() {
+				refusals = append(refusals, a.Reason)
+			}
+		}
+		if refusals == nil {
+			t.Errorf("%q has only one lease", s.files)
+		}
+
+		for _, refusal := range refusals {
+			e, _ := errors.AsType[*report.SourceError](refusal)
+			if e == nil || e.Choices == nil {
+				t.Fatalf("%q: no selector in %v", s.files, refusal)
+			}
+			for _, files := range e.Choices {
+				if chosen, next := s.read(files); next != nil || chosen.Alternatives() != nil {
+					t.Errorf("after %v\n%v gives %v and %v", refusal, files, next, chosen.Alternatives())
+				}
+			}
+		}
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
@@ -38,7 +37,11 @@ func (v *view) problem(l lock) string {
 		return fmt.Sprintf("has no lease in its call, but line %d may set one", l.SetAt)
 	case l.State == configfile.LeaseSetLater:
 		return "has no lease in its call, but other code may set one"
-	case l.State == configfile.LeaseUnsure && l.Spec.Missing == specs.NeverExpires:
+	case l.State == configfile.LeaseUnread && slices.Contains(l.Spec.SetBy, l.Key.Name):
+		return fmt.Sprintf("gets another lease through %s, which lockcheck does not follow", l.Key.Name)
+	case l.State == configfile.LeaseUnread:
+		return fmt.Sprintf("has no plain call of %s, so lockcheck cannot read its lease", phrase.Quote(l.Key.Name))
+	case l.mayNeverExpire():
 		return "has no lease in its call, so it never expires, unless it goes through a wrapper that sets one"
 	case l.State == configfile.LeaseUnsure:
 		return fmt.Sprintf("has no %s, and the file does not show whose %s it calls", argument, l.Key.Name)
@@ -75,10 +78,9 @@ func (v *view) requireLease() error {
 		l = v.selectedLocks[i]
 	}
 	hasDefault := l.Spec.Missing == specs.LibraryDefault
-	defaultIsFixed := hasDefault && l.Spec.DefaultOption == "" && v.usesDefault(l)
 	// Other options of the client show that these are the files that would set the default.
 	configuresClient := hasDefault && slices.ContainsFunc(v.lenientOptions(), func(c candidate) bool { return c.option.Loop && v.includes(c) })
-	if defaultIsFixed || configuresClient {
+	if v.usesFixedDefault(l) || configuresClient {
 		v.read[l.option.Name] = true
 		return nil
 	}
@@ -96,26 +98,39 @@ func (v *view) requireLease() error {
 	return e
 }
 
-// withOtherLocks adds to the error about one lock's lease the selector of a lock that can be checked.
-func (v *view) withOtherLocks(e *report.SourceError, c candidate) {
-	i := slices.IndexFunc(v.selectedLocks, func(l lock) bool { return l.key == c.Key })
-	j := slices.IndexFunc(v.selectedLocks, func(l lock) bool { return l.Lease != nil && v.setsLease(v.leases[l.key]) })
-	if i >= 0 && j >= 0 {
-		e.Choices = [][]string{v.selecting(v.selectedLocks[j], v.selectedLocks[i])}
-	}
+// usesFixedDefault reports whether a lock gets a default that no file can change.
+func (v *view) usesFixedDefault(l lock) bool {
+	return l.Spec.Missing == specs.LibraryDefault && l.Spec.DefaultOption == "" && v.usesDefault(l)
 }
 
-// selecting returns the files with a selector that has one lock and not another.
-func (v *view) selecting(l, other lock) []string {
-	text := v.selectorFor(l.call(), []candidate{other.call()}, false)
-	if text == "" {
-		text = "L" + strconv.Itoa(l.Line)
+// restsOnCalls reports whether only the lock calls say which lease to check, because no value has
+// the option's name or those that have it differ. Every call must then be understood.
+func (v *view) restsOnCalls() bool {
+	hasLease, namedLeasesDiffer := false, false
+	for key, c := range v.leases {
+		hasLease = hasLease || v.setsLease(c)
+		namedLeasesDiffer = namedLeasesDiffer || v.otherLeases[key] && !c.byCall
 	}
-	texts := map[*file][]string{l.in: {text}}
-	if other.in != l.in { // the other lock's file is left out instead
-		texts = map[*file][]string{other.in: {}}
+	return hasLease && (!v.hasNamedLease || namedLeasesDiffer)
+}
+
+// requireClearLeases refuses a lock whose lease is unknown, if the result [view.restsOnCalls].
+func (v *view) requireClearLeases() error {
+	if v.selectedLocks == nil || v.isGiven(*v.selectedLocks[0].option) || !v.restsOnCalls() {
+		return nil
 	}
-	return v.arguments(texts)
+	for _, l := range v.selectedLocks {
+		_, hasLease := v.leases[l.key]
+		if hasLease || l.neverExpires() || l.mayNeverExpire() {
+			continue
+		}
+		if _, known := v.flagsOfLock(l); !known {
+			e := l.call().errorf("%s %s; write its lease in a plain call", l.name(), v.problem(l))
+			e.Option, e.Choices = v.leaseFlag(l), v.choiceOfKnownLock()
+			return e
+		}
+	}
+	return nil
 }
 
 // reportLocks says what the result leaves out of the product's locks. The flags must be final.
@@ -123,7 +138,10 @@ func (v *view) reportLocks() error {
 	var covered []lock
 	groups := map[string][]lock{} // of the others, by their problem
 	var problems []string
+	restsOnCalls := v.restsOnCalls()
 	for _, l := range v.selectedLocks {
+		// A wrapper's default is the only hope here, and timeout=None leaves not even that.
+		l.mayGetStuck = l.neverExpires() || l.mayNeverExpire() && (restsOnCalls || l.Twin != nil)
 		if v.covers(l) {
 			covered = append(covered, l)
 			continue
@@ -140,6 +158,9 @@ func (v *view) reportLocks() error {
 
 	for _, problem := range problems {
 		v.reportUncovered(groups[problem], problem, covered)
+	}
+	if err := v.reportPossibleLeases(covered); err != nil {
+		return err
 	}
 	if i := slices.IndexFunc(covered, v.usesDefault); i >= 0 {
 		v.addEcho(v.describe(covered[i]))
@@ -165,15 +186,17 @@ func (v *view) covers(l lock) bool {
 	switch {
 	case hasLease && !v.otherLeases[l.key] && !v.usesDefault(l):
 		return true
-	case l.neverExpires():
+	case l.mayGetStuck:
 		return false
 	}
 	if flags, known := v.flagsOfLock(l); known {
-		return maps.EqualFunc(flags, v.Flags(), sameValue)
+		return sameFlags(flags, v.Flags())
 	}
 	flagGivesLease := v.isGiven(*l.option) && !v.otherLeases[l.key]
 	return flagGivesLease || v.creationsNamed[l.Creation]
 }
+
+func sameFlags(a, b map[string]string) bool { return maps.EqualFunc(a, b, sameValue) }
 
 // flagsOfLock returns the flags of a check of one lock, and whether they are known.
 func (v *view) flagsOfLock(l lock) (flags map[string]string, known bool) {
@@ -192,10 +215,14 @@ func (v *view) flagsOfLock(l lock) (flags map[string]string, known bool) {
 	if !known {
 		return nil, false
 	}
+	return v.flagsWith(l.option, own), true
+}
 
-	flags = v.Flags()
+// flagsWith returns the flags of a check in which some settings take the place of the lease that was read.
+func (v *view) flagsWith(lease *specs.Option, own []candidate) map[string]string {
+	flags := v.Flags()
 	for _, o := range v.wanted {
-		isOwn := o.Flag == l.option.Flag || o.PerJob != nil
+		isOwn := o.Flag == lease.Flag || o.PerJob != nil
 		if isOwn && !v.isGiven(o) {
 			delete(flags, o.Flag)
 		}
@@ -207,7 +234,7 @@ func (v *view) flagsOfLock(l lock) (flags map[string]string, known bool) {
 		maps.Copy(flags, v.notGiven(c.meaning().implied))
 		maps.Copy(flags, c.meaning().flags)
 	}
-	return flags, true
+	return flags
 }
 
 // settingsOfJob returns the options that a job sets for itself.
@@ -226,10 +253,6 @@ func (v *view) settingsOfJob(job string) []candidate {
 // reportUncovered warns of some locks with the same problem, and adds their alternative.
 func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	l := locks[0]
-	var choices [][]string
-	if covered != nil {
-		choices = [][]string{v.selecting(covered[0], l), v.selecting(l, covered[0])}
-	}
 	flags, known := v.flagsOfLock(l)
 
 	subject := v.describe(l)
@@ -239,11 +262,11 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	}
 	isNamedWithDefault := known && l.Job != "" && v.usesDefault(l) // see noteDefault
 	if !isNamedWithDefault {
-		v.warn(text, v.adviceOn(l, choices))
+		v.warn(text, v.adviceOn(l))
 	}
 
 	isGiven := v.isGiven(*l.option)
-	other := Alternative{Flags: flags, NeverExpires: l.neverExpires(), caveat: text}
+	other := Alternative{Flags: flags, NeverExpires: l.mayGetStuck, caveat: text}
 	switch {
 	case other.NeverExpires && !isGiven: // with a flag, the user asks what a lease would do
 		other.Reason = l.call().errorf("%s %s, and this check requires a takeover", l.name(), problem)
@@ -252,7 +275,7 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	default:
 		return
 	}
-	other.Reason.Choices = choices
+	other.Reason = withChoices(other.Reason, v.choicesOf(append(v.firstAlone(covered), l)...))
 	if isGiven {
 		other.Instead = v.replacement(l)
 	} else {
@@ -261,16 +284,16 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	v.otherLocks = append(v.otherLocks, other)
 }
 
-// adviceOn says how to get a result about a lock. The last of the choices, if any, selects it.
-func (v *view) adviceOn(l lock, choices [][]string) string {
+// adviceOn says how to get a result about a lock.
+func (v *view) adviceOn(l lock) string {
 	if l.neverExpires() {
 		return "Give it a lease, or " + neverExpiresRemedy + "."
 	}
 	var flags []string
-	if choices != nil {
-		flags = append(flags, report.ConfigFlags(choices[len(choices)-1]))
+	if files := v.selecting(l); files != nil {
+		flags = append(flags, report.ConfigFlags(files))
 	}
-	if lease, hasLease := v.leases[l.key]; !hasLease || !v.setsLease(lease) || flags == nil {
+	if flags == nil || !v.standsAlone(l) {
 		flags = append(flags, "--"+v.leaseFlag(l))
 	}
 	return "Check it with " + phrase.And(flags) + "."

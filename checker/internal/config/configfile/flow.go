@@ -1,0 +1,82 @@
+package configfile
+
+import (
+	"slices"
+
+	"lockcheck/specs"
+)
+
+// A file with lock calls may have further values that are named like a lease. An unknown function
+// may be a wrapper that passes one to a lock. This file recognizes those that surely reach none.
+
+// IsNoLease reports whether the file shows that no lock of a call's product gets a setting. Such a
+// setting is an argument of another library, of a message or of a lock that is never acquired. Or it
+// is a constant that only those use, or that a lock gets as something else, such as the time to wait.
+func (d Document) IsNoLease(s *Setting, call *LockCall) bool {
+	return d.flow != nil && d.flow.isNoLease(s, call.Spec)
+}
+
+// A valueFlow finds where the values of a file go. It computes its fields on first use.
+type valueFlow struct {
+	*lockFinder
+	byKey     map[*Key]*assignment
+	constants map[string]bool // the results so far
+}
+
+func (f *valueFlow) isNoLease(s *Setting, spec *specs.Call) bool {
+	if f.byKey == nil {
+		f.byKey, f.constants = map[*Key]*assignment{}, map[string]bool{}
+		for _, a := range f.assignments {
+			f.byKey[a.key] = a
+		}
+	}
+	a := f.byKey[s.Key]
+	if a == nil {
+		return false
+	}
+
+	entries := knownCalls()[spec.Names[0]]
+	known := entries[slices.IndexFunc(entries, func(k *knownCall) bool { return k.Call == spec })]
+	switch {
+	case f.at(a.token + 1).is("("): // an argument by position, or a setter
+		return f.isOtherCall(a.token+1, known)
+	case s.Binding == Used:
+		return f.isOtherConstant(a, known)
+	}
+	return f.isOtherCall(f.callAround(a.token), known)
+}
+
+// isOtherConstant reports whether each use of a name is an argument that is no lease.
+func (f *valueFlow) isOtherConstant(a *assignment, known *knownCall) bool {
+	name := f.at(a.token).text
+	if result, isKnown := f.constants[name]; isKnown {
+		return result
+	}
+
+	mayReachLock := func(i int) bool {
+		open := f.callAround(i)
+		lease, isOwn := f.ownBrackets[open]
+		isOtherArgument := isOwn && (i < lease.start || i >= lease.end)
+		return i != a.token && !isOtherArgument && !f.isOtherCall(open, known)
+	}
+	f.constants[name] = !slices.ContainsFunc(f.tokensByName()[name], mayReachLock)
+	return f.constants[name]
+}
+
+// callAround returns the bracket around the token at i, or around the object literal that holds it.
+func (c *source) callAround(i int) int {
+	open := c.parents[i]
+	if object := c.outermostObject(open); object >= 0 {
+		return c.parents[object]
+	}
+	return open
+}
+
+// isOtherCall reports whether the bracket at open belongs to a call that acquires none of the product's locks.
+func (f *valueFlow) isOtherCall(open int, known *knownCall) bool {
+	if !f.at(open).is("(") || !f.at(open-1).isName() {
+		return false
+	}
+	isMessage := open+1 < len(f.tokens) && f.isLogged(open+1)
+	return isMessage || f.idleBrackets[open] || f.tracer().matches(f.chainTo(open-1), known.others())
+}

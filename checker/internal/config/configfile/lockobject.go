@@ -1,0 +1,183 @@
+package configfile
+
+import "slices"
+
+// Some calls only create a lock object. This file follows that object through one variable, to see
+// whether the file acquires it, and whether it changes the lease afterwards.
+
+// lockUses is what a file does with a lock object.
+type lockUses struct {
+	members []int // the tokens of the methods and fields that it uses
+	// mayAcquire says that one of them acquires it, or that other code can reach it.
+	mayAcquire bool
+}
+
+// A lockVariable holds the locks of one entry.
+type lockVariable struct {
+	name  string
+	scope *Key // see localScope
+	entry *knownCall
+}
+
+// addIfAcquired adds a call to the file's locks, unless the file only inspects or releases its result.
+func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCall) {
+	uses, isFirst := f.usesOf(site, known)
+	if uses.members != nil && !uses.mayAcquire {
+		f.idleBrackets[site.open] = true
+		return
+	}
+
+	f.Locks = append(f.Locks, call)
+	hasLiteral := call.Lease != nil && call.Lease.Kind == Literal
+	isLeaseKnown := hasLiteral || call.State == LeaseAbsent
+	if isLeaseKnown {
+		f.ownBrackets[site.open] = call.lease
+	}
+	if !isFirst { // an earlier call has dealt with the variable
+		return
+	}
+
+	for _, member := range uses.members {
+		name, next := f.at(member), f.at(member+1)
+		switch {
+		case name.is(known.RenewedBy...), f.chained[member]:
+		case name.is(known.SetBy...):
+			isChanged := next.is("(", "=") || next.updates()
+			if isChanged && call.Lease != nil { // noteLaterCalls handles a call without a lease
+				f.addUnread(member, known)
+			}
+		case isLeaseKnown && next.is("("):
+			f.ownBrackets[member+1] = span{}
+		}
+	}
+}
+
+// dropIdleCreations removes the locks that are never acquired, which need no options.
+func (f *lockFinder) dropIdleCreations() {
+	idle := map[*Creation]bool{}
+	for open := range f.idleBrackets {
+		idle[f.creations[open]] = true
+	}
+	f.Creations = slices.DeleteFunc(f.Creations, func(creation *Creation) bool { return idle[creation] })
+}
+
+// usesOf returns the uses of a call's result. isFirst is false if an earlier call has the same variable.
+func (f *lockFinder) usesOf(site callSite, known *knownCall) (uses *lockUses, isFirst bool) {
+	variable := f.variableOf(site)
+	if variable < 0 {
+		uses = &lockUses{}
+		f.addUse(uses, f.chainStart(site.open), known)
+		return uses, true
+	}
+
+	scope := f.localScope(variable)
+	id := lockVariable{f.at(variable).text, scope, known}
+	if earlier := f.variables[id]; earlier != nil {
+		return earlier, false
+	}
+
+	uses = &lockUses{mayAcquire: scope == nil}
+	f.variables[id] = uses
+	for _, i := range f.tokensInScope(variable, scope) {
+		// The variable of Python's "with ... as" counts as a use, since that statement acquires it.
+		isAssigned := f.at(i+1).is("=", ":=") || i == variable && f.at(i+1).is(":") && !f.at(i-1).is("as")
+		if !isAssigned {
+			f.addUse(uses, i+1, known)
+		}
+	}
+	return uses, true
+}
+
+// addUse records one use of a lock object, given the token after it.
+func (f *lockFinder) addUse(uses *lockUses, next int, known *knownCall) {
+	if f.at(next).is("?") { // $lock?->release()
+		next++
+	}
+	member := f.at(next + 1)
+	if !f.at(next).is(".") || !member.isName() {
+		uses.mayAcquire = true
+		return
+	}
+	uses.members = append(uses.members, next+1)
+	uses.mayAcquire = uses.mayAcquire || !member.is(known.NotAcquiredBy...)
+}
+
+// variableOf returns the token of the one variable or field that gets the result of a call, or -1.
+func (f *lockFinder) variableOf(site callSite) int {
+	end := f.chainStart(site.open)
+	if f.language == python && f.at(end).is("as") && f.at(end+1).isName() {
+		return end + 1
+	}
+
+	equals := f.chainTo(site.name).first - 1
+	for f.at(equals).is("new", "await", `\`) {
+		equals--
+	}
+	endsLine := f.at(end).line > f.at(end-1).line && !f.at(end).is(".", "?")
+	endsStatement := endsLine || f.at(end).is(";", "}", "")
+	if !endsStatement || !f.at(equals).is("=", ":=") {
+		return -1
+	}
+
+	variable := equals - 1
+	if f.language == python && f.at(variable-1).is(":") && f.beginsLine(variable-2) && !f.at(variable-2).is("else", "try", "finally") {
+		variable -= 2 // lock: Lock = ...
+	}
+	// A keyword argument has no variable, and a = b = ... has two.
+	isStatement := !f.at(f.parents[equals]).is("(", "[") && !f.at(variable-1).is("=", ",", "return")
+	if !f.at(variable).isName() || !isStatement {
+		return -1
+	}
+	return variable
+}
+
+func (c *source) beginsLine(i int) bool { return c.at(i-1).line < c.at(i).line }
+
+// localScope returns the label of the outermost function around the variable that is assigned at i.
+// It returns nil for a field or a global, which code elsewhere may use.
+func (f *lockFinder) localScope(i int) *Key {
+	mayBeDeclaredOutside := f.language == golang && f.at(i+1).is("=")
+	if f.at(i-1).is(".") || mayBeDeclaredOutside {
+		return nil
+	}
+
+	var function *Key
+	for label := f.labels[i]; label != nil && label != f.file.address && !f.names.types[label.Name]; label = label.Parent {
+		function = label
+	}
+	// An assignment labels its line with the name before the equals sign, which may be a type.
+	isOwnLabel := function != nil && function == f.labels[i] && (f.at(i).is(function.Name) || f.at(i+2).is(function.Name))
+	if isOwnLabel {
+		return nil
+	}
+	return function
+}
+
+// tokensInScope returns the tokens with the name of the one at i, in a scope or else in the whole file.
+func (f *lockFinder) tokensInScope(i int, scope *Key) []int {
+	all := f.tokensByName()[f.at(i).text]
+	if scope == nil {
+		return all
+	}
+
+	inScope := func(n int) bool { return n >= 0 && n < len(all) && f.labels[all[n]].Within(scope) }
+	first, _ := slices.BinarySearch(all, i)
+	end := first
+	for inScope(first - 1) {
+		first--
+	}
+	for inScope(end) {
+		end++
+	}
+	return all[first:end]
+}
+
+func (c *source) indexNames() map[string][]int {
+	byName := map[string][]int{}
+	for i, t := range c.tokens {
+		if t.isName() {
+			byName[t.text] = append(byName[t.text], i)
+		}
+	}
+	return byName
+}

@@ -1,0 +1,118 @@
+package options
+
+import (
+	"slices"
+	"strconv"
+
+	"lockcheck/checker/report"
+)
+
+// A refusal about one lock offers the selectors of single locks. This file finds them. Following one
+// must give a verdict, so it leaves out every other lease, and a lock that lacks one is not offered.
+
+// choicesOf returns the files that select each of some locks, if that gives a verdict.
+func (v *view) choicesOf(locks ...lock) (choices [][]string) {
+	for _, l := range locks {
+		if !v.standsAlone(l) {
+			continue
+		}
+		if files := v.selecting(l); files != nil {
+			choices = append(choices, files)
+		}
+	}
+	return choices
+}
+
+// firstAlone returns the first of some locks that [view.standsAlone], as a list of at most one.
+func (v *view) firstAlone(locks []lock) []lock {
+	if i := slices.IndexFunc(locks, v.standsAlone); i >= 0 {
+		return []lock{locks[i]}
+	}
+	return nil
+}
+
+// choiceOfKnownLock returns the choice of the first lock that has a lease to check, or nil.
+func (v *view) choiceOfKnownLock() [][]string { return v.choicesOf(v.firstAlone(v.selectedLocks)...) }
+
+// withChoices completes the error about a lock that fails.
+func withChoices(e *report.SourceError, choices [][]string) *report.SourceError {
+	if choices == nil {
+		return withRemedy(e, "change its lease")
+	}
+	e.Choices = choices
+	return e
+}
+
+// withOtherLocks adds to the error about one lock's lease the selector of a lock that can be checked.
+func (v *view) withOtherLocks(e *report.SourceError, c candidate) {
+	if _, isLease := v.leases[c.Key]; isLease {
+		e.Choices = v.choiceOfKnownLock()
+	}
+}
+
+// standsAlone reports whether a lock has a lease to check once it is the only one selected.
+func (v *view) standsAlone(l lock) bool {
+	if lease, hasLease := v.leases[l.key]; hasLease && !v.usesDefault(l) {
+		return v.setsLease(lease)
+	}
+	// The selector would leave out a default in the lock's own file.
+	isElsewhere := func(c candidate) bool { return c.in != l.in && v.setsLease(c) }
+	return v.usesFixedDefault(l) || v.usesDefault(l) && slices.ContainsFunc(v.defaultSettings, isElsewhere)
+}
+
+// selecting returns the files with a selector that has one lock, and no other lease. It returns nil
+// if there is nothing to leave out, or no way to do so.
+func (v *view) selecting(l lock) []string {
+	texts := map[*file][]string{}
+	var beside []candidate
+	for _, c := range v.rivalsOf(l) {
+		if c.in == l.in {
+			beside = append(beside, c)
+		} else {
+			texts[c.in] = []string{} // leaves the file out
+		}
+	}
+
+	if beside != nil {
+		text := v.selectorFor(l.call(), beside, false)
+		sharesLine := slices.ContainsFunc(beside, func(c candidate) bool { return c.Line == l.Line })
+		if text == "" && sharesLine {
+			return nil
+		} else if text == "" {
+			text = "L" + strconv.Itoa(l.Line)
+		}
+		texts[l.in] = []string{text}
+	}
+	if len(texts) == 0 {
+		return nil
+	}
+	return v.arguments(texts)
+}
+
+// rivalsOf returns the places of the leases that differ from a lock's, or may.
+func (v *view) rivalsOf(l lock) (rivals []candidate) {
+	if v.problems == nil {
+		for _, other := range v.selectedLocks {
+			v.problems = append(v.problems, v.problem(other))
+		}
+	}
+	problem := v.problem(l)
+	for i, other := range v.selectedLocks {
+		if v.problems[i] != problem {
+			rivals = append(rivals, other.call())
+		}
+	}
+
+	// A lock without a lease of its own needs the settings that give one.
+	lease, hasLease := v.leases[l.key]
+	if !hasLease || !v.setsLease(lease) {
+		return append(rivals, v.possibleLeases...)
+	}
+	for _, c := range slices.Concat(v.possibleLeases, v.namedLeases) {
+		overridesIt := c.job == jobDefault && !lease.byCall
+		if !overridesIt && clash(c, lease) {
+			rivals = append(rivals, c)
+		}
+	}
+	return rivals
+}
