@@ -143,13 +143,15 @@ func isNew(place report.Occurrence, pin string) bool {
 	return pin == "" || newlySelected
 }
 
-// predatesPlace reports whether the suite may lack a place only because the release that wrote it did
-// not know the lock call. Once it pins one such place, a further one is a change to the user's code.
+// predatesPlace reports whether the suite lacks a place only because the release that wrote it did
+// not know the lock call.
 func (g *pinGroup) predatesPlace(place report.Occurrence) bool {
-	isOfCall := func(pin suite.Pin) bool {
-		return pin.Protocol == g.protocol && strings.Contains(pin.Key, report.CallPlace)
+	if g.gate.PinsCalls || !strings.Contains(place.Key, report.CallPlace) {
+		return false
 	}
-	return strings.Contains(place.Key, report.CallPlace) && !slices.ContainsFunc(g.gate.Pins, isOfCall)
+	// Such a pin shows a later release too, in case the user has removed the version.
+	isOfCall := func(pin suite.Pin) bool { return strings.Contains(pin.Key, report.CallPlace) }
+	return !slices.ContainsFunc(g.gate.Pins, isOfCall)
 }
 
 // applyPins makes the checks read the places that are pinned as read, and returns today's places.

@@ -65,7 +65,7 @@ func (l *loader) root(r *reader, root *yaml.Node) {
 	before, gate := len(l.errs), Gate{File: r.file}
 	if !r.object(root, "a suite", []field{
 		{"version", keep(&version)}, {"include", keep(&include)}, {"defaults", keep(&defaults)}, {"checks", keep(&checks)},
-		{"exclude", gate.readExclude(r)}, {"pins", gate.readPins(r)},
+		{"exclude", gate.readExclude(r)}, {"pins", gate.readPins(r)}, {pinsVersionKey, gate.readPinsVersion(r)},
 	}) {
 		return
 	}

@@ -17,7 +17,19 @@ type Gate struct {
 	Exclude []string // with paths that begin as File does
 	Pinned  bool
 	Pins    []Pin
+	// PinsCalls says that the pins are from a release that knows lock calls, as all after 0.13.0 do.
+	// A call without a pin is then a change to the user's code.
+	PinsCalls bool
 }
+
+// WithPins sets this key, since the pins alone do not show which kinds of place their writer knew.
+// A suite without it has version 1.
+const (
+	pinsVersionKey = "pins-version"
+	pinsVersion    = "2"
+	// PinsVersionLine is the line that [WithPins] adds to an older suite.
+	PinsVersionLine = pinsVersionKey + ": " + pinsVersion
+)
 
 // A Pin records a place where the name of an option occurs.
 type Pin struct {
@@ -57,11 +69,20 @@ func (g *Gate) readPins(r *reader) func(_, n *yaml.Node) {
 	}
 }
 
+func (g *Gate) readPinsVersion(r *reader) func(_, n *yaml.Node) {
+	return func(_, n *yaml.Node) {
+		g.PinsCalls = n.Kind == yaml.ScalarNode && n.Value == pinsVersion
+		if !g.PinsCalls {
+			r.fail(n, "%s: this lockcheck reads version %s, not %s", pinsVersionKey, pinsVersion, valueOf(n))
+		}
+	}
+}
+
 const pinsComment = `# Each place where the name of an option occurs. The checks use the values that
 # are read. The gate fails if a place appears or disappears, or an ignored one changes.
 `
 
-// WithPins returns the text of a valid suite with other pins. The rest keeps its bytes.
+// WithPins returns the text of a valid suite with other pins, and their version. The rest keeps its bytes.
 func WithPins(text []byte, pins []Pin) ([]byte, error) {
 	docs, err := parse(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
 	if err != nil || len(docs) != 1 || docs[0].Content[0].Style == yaml.FlowStyle || docs[0].Content[0].Column != 1 {
@@ -85,7 +106,9 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 	}
 	start, end := last, last
 	keys := docs[0].Content[0].Content
+	hasVersion := false
 	for i := 0; i < len(keys); i += 2 {
+		hasVersion = hasVersion || keys[i].Value == pinsVersionKey
 		if keys[i].Value == "pins" {
 			start = keys[i].Line - 1
 			if i+2 < len(keys) {
@@ -100,6 +123,9 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 		written = "\n" + pinsComment + written
 	} else if written, err = withComments(written, strings.Join(lines[start:end], "")); err != nil {
 		return nil, err
+	}
+	if !hasVersion { // below the pins, so that a comment above them stays with them
+		written += PinsVersionLine + "\n"
 	}
 	if bytes.Contains(text, []byte("\r\n")) {
 		written = strings.ReplaceAll(written, "\n", "\r\n")

@@ -45,8 +45,10 @@ func (a *app) updatePins(s *suite.Suite, choice string, timeout time.Duration) e
 		}
 
 		changes := pinChanges(gate.Pins, pins)
-		addsFirstPins := !gate.Pinned && pins != nil
-		if changes == "" && !addsFirstPins {
+		if pins != nil && !gate.PinsCalls {
+			changes += "+ " + suite.PinsVersionLine + "\n"
+		}
+		if changes == "" {
 			continue
 		}
 		if err := a.writePins(filepath.FromSlash(gate.File), pins); err != nil {
