@@ -37,10 +37,15 @@ func Env(stdout, stderr *bytes.Buffer) cli.Env {
 // StoppedClock keeps progress lines out of the output, however slow the machine is.
 func StoppedClock() time.Time { return time.Time{} }
 
-// Words splits a line at spaces. A word in double quotes may contain some.
+// Words splits a line at spaces. A word in quotes may contain some, as a path in a printed command does.
 func Words(t *testing.T, line string) []string {
 	var all []string
 	for line = strings.TrimSpace(line); line != ""; line = strings.TrimSpace(line) {
+		if line[0] == '\'' {
+			word, rest, _ := strings.Cut(line[1:], "'")
+			all, line = append(all, word), rest
+			continue
+		}
 		if line[0] != '"' {
 			word, rest, _ := strings.Cut(line, " ")
 			all, line = append(all, word), rest
