@@ -146,11 +146,13 @@ func FuzzSchedule(f *testing.F) {
 		hold.1:pause@ hold.1:pause@3,2 hold.1:pause+ hold.1:pause+partition hold.1:delay-response+partition acquired:restart@1,2 wait.1:refuse@3+restart@2
 		ready:refuse ready:pause@1 ready:refuse@1:1s hold.1:delay-request:acquired acquire.1:lose-response+refuse plain/ plain/1ms
 		takeover.0:delay-request takeover.1:crash takeover.1:delay takeover.1:delay-request:1s joint-takeover.1:delay-request@1
-		late-takeover.1:delay-response`) {
+		late-takeover.1:delay-response wait.1-after-:pause wait.1-after-0:pause wait.1-after-2x1:pause wait.1x2:pause acquired-after-1:pause`) {
 		if s, err := ParseSchedule(text); err == nil {
 			f.Errorf("%s is read as %v", text, s)
 		}
 	}
+	f.Add("wait.1-after-2:lose-request")
+	f.Add("acquire.2-after-1x2:delay-response:500ms")
 	f.Add("takeover.1:delay-request")
 	f.Add("joint-takeover.2:delay-response")
 	f.Add("late-takeover.1:delay-request")

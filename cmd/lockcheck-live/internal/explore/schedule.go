@@ -3,6 +3,7 @@ package explore
 import (
 	"fmt"
 	"math/bits"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,7 +32,7 @@ const (
 // call merges the phases in which a client runs the same code.
 func (p phase) call() phase {
 	switch p {
-	case waiting:
+	case waiting, takingOver, takingOverJointly, takingOverLate:
 		return acquiring
 	case finished:
 		return releasing
@@ -65,6 +66,9 @@ type Schedule struct {
 	exchange int // counts the distinct exchanges of the phase from 1; 0 is afterReady or afterAcquired
 	fault    fault
 	nodes    nodeSet
+
+	// The rest of the link of a recurrence. Both are 0 for the first request of its shape.
+	after, earlier int
 
 	// Without one of these, a fault lasts until the rival has acquired.
 	duration     time.Duration
@@ -133,6 +137,10 @@ func (s Schedule) Point() string {
 		return afterReady
 	case s.exchange == 0:
 		return afterAcquired
+	case s.earlier > 0:
+		return fmt.Sprintf("%s.%d-after-%dx%d", s.phase, s.exchange, s.after, s.earlier+1)
+	case s.after > 0:
+		return fmt.Sprintf("%s.%d-after-%d", s.phase, s.exchange, s.after)
 	}
 	return fmt.Sprintf("%s.%d", s.phase, s.exchange)
 }
@@ -181,9 +189,7 @@ func ParseSchedule(text string) (Schedule, error) {
 	if point == afterReady {
 		s.phase = idle
 	} else if point != afterAcquired {
-		name, number, _ := strings.Cut(point, ".")
-		s.phase = phase(name)
-		s.exchange, _ = strconv.Atoi(number)
+		s.parsePoint(point)
 	}
 	wellFormed := (point == afterReady || point == afterAcquired || s.exchange > 0) && name == string(s.fault)+s.nodes.String() && second == string(s.then)+s.thenNodes.String() &&
 		hasSecond == (s.then != "") && hasDuration == s.timed()
@@ -193,13 +199,28 @@ func ParseSchedule(text string) (Schedule, error) {
 	return s, nil
 }
 
+var exchangePoint = regexp.MustCompile(`^([a-z-]+)\.(\d+)(?:-after-([1-9]\d{0,5})(?:x([2-9]))?)?$`)
+
+// parsePoint reads PHASE.N[-after-M[xK]]. It leaves the exchange at 0 if the text is invalid.
+func (s *Schedule) parsePoint(text string) {
+	parts := exchangePoint.FindStringSubmatch(text)
+	if parts == nil {
+		return
+	}
+	s.phase = phase(parts[1])
+	s.exchange, _ = strconv.Atoi(parts[2])
+	s.after, _ = strconv.Atoi(parts[3])
+	times, _ := strconv.Atoi(parts[4])
+	s.earlier = max(0, times-1)
+}
+
 func (s Schedule) timed() bool { return s.duration > 0 || s.outlastsHold || s.outlastsWait }
 
 func (s Schedule) playable() bool {
 	timed, single := s.timed(), func(nodes nodeSet) bool { return len(nodes.members()) <= 1 }
 	switch {
 	case s.inTakeover():
-		at := Schedule{phase: s.phase, exchange: s.exchange}
+		at := Schedule{phase: s.phase, exchange: s.exchange, after: s.after, earlier: s.earlier}
 		return s == at.with(delayRequest, 0) || s == at.with(delayResponse, 0) && s.phase != takingOverLate
 	case s.exchange == 0 && !slices.Contains(idleFaults, s.fault):
 		return false

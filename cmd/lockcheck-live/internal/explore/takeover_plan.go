@@ -56,6 +56,9 @@ func (t *tester) learnTakeoverPoints(plain, contended, handover, crash, secondCr
 	}
 	own.reference[takingOverJointly] = own.reference[takingOver]
 	own.reference[takingOverLate] = own.reference[takingOver]
+	own.recurrences = map[phase][]recurrence{
+		takingOver: own.findRecurrences(takingOver, crash, crash.client("B"), secondCrash.client("B")),
+	}
 	t.forTakeovers = &own
 }
 
@@ -88,9 +91,16 @@ func (t *tester) planTakeovers(p phase) []Schedule {
 	if t.forTakeovers == nil {
 		return nil
 	}
-	var all []Schedule
+	var points []Schedule
 	for i := range t.forTakeovers.reference[p] {
-		at := Schedule{phase: p, exchange: i + 1}
+		points = append(points, Schedule{phase: p, exchange: i + 1})
+	}
+	for _, x := range t.forTakeovers.recurrences[takingOver] {
+		points = append(points, x.schedule(p))
+	}
+
+	var all []Schedule
+	for _, at := range points {
 		all = append(all, at.with(delayRequest, 0))
 		if p != takingOverLate { // a late response changes nothing on the server
 			all = append(all, at.with(delayResponse, 0))

@@ -70,8 +70,7 @@ func (r *run) playHolder(a, b *client) {
 // there, the same schedule would play differently each time.
 func (r *run) awaitRound(a *client) {
 	r.awaitSettled(a, r.leases(0.04), func() bool {
-		sent := a.classifier.sentTo[sentShape{r.schedule.phase, r.network.shape}]
-		return r.schedule.exchange == 0 || sent == nodeRange(0, len(r.Upstreams)) || a.paused || a.phase == finished
+		return r.schedule.exchange == 0 || r.sentToAllServers() || a.paused || a.phase == finished
 	})
 }
 
