@@ -110,3 +110,9 @@ func TestServerFaultsShowKleppmannsRace(t *testing.T) {
 		}
 	})
 }
+
+func TestLongTTLIsAWarning(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, "--target redis --faults none", goProgram(t, "planted", "-bug", "renewal-adds-to-ttl", "-renewal", "explicit"), 0,
+		`ttl-within-lease warning: the key <lock> on redis has a TTL of \S+ after A has renewed`)
+}

@@ -23,7 +23,8 @@ var (
 		"$OUT/venv/bin/pip" install -q -r examples/python/requirements.txt
 		"$OUT/venv/bin/pip" install -q --no-compile -r testdata/lint-requirements.txt -r testdata/recipes/requirements.txt
 		"$OUT/venv/bin/pip" install -q --target "$OUT/venv/old" redis==2.10.6
-		sed 's,ttl_ms / 1000,&\, lock_class=redis.lock.Lock,' "$OUT/redis_lock.py" >"$OUT/venv/old/without_lua.py"
+		sed 's,ttl_ms / 1000,&\, lock_class=redis.lock.Lock,; /^from redis/d; s/, retry=.*/)/' "$OUT/redis_lock.py" >"$OUT/venv/old/without_lua.py"
+		sed 's/suppress(.*)/suppress()/' "$OUT/redis_lock.py" >"$OUT/venv/exits_on_error.py"
 		sed '/"acquired/i import time; [time.sleep(0.1) for _ in range(15)]' "$OUT/kazoo_lock.py" >"$OUT/venv/slow_kazoo.py"`)
 	node = fixture("node", `cp examples/node/*.js* "$OUT"
 		cd "$OUT"
@@ -66,6 +67,15 @@ func TestExamplesLint(t *testing.T) {
 	if !strings.Contains(readFile(t, "../../docs/guides", "test-your-code.md"), "```python\n"+loop) {
 		t.Error("the guide does not show the loop of redis_blocking_lock.py as it is")
 	}
+}
+
+// The wrapper's copy shows that the fault reaches it as an error. So the wrapper itself, which
+// passes without an exit, has acquired by its own retry.
+func TestGuideWrapperRetries(t *testing.T) {
+	t.Parallel()
+	const flags = "--target redis --runs 1 --replay acquire.1:lose-response"
+	expectOutput(t, flags, example(t, "venv/exits_on_error.py"), 0, `Untried a retry after a failed acquire, because the command exited in acquire.1:lose-response`)
+	expectOutput(t, flags, example(t, "redis_lock.py"), 0, `Untried every other schedule`)
 }
 
 func TestExamples(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 const (
 	exclusion    = "mutual-exclusion"
 	wrongRelease = "no-wrong-release"
+	longTTL      = "ttl-within-lease"
 )
 
 // plantedCase is a variant of a program in testdata. At the level exhaustive, all run with
@@ -50,6 +51,7 @@ var plantedBugs = map[string]plantedCase{
 	"token-before-waiting none":                        {"tokens-rise", "delay"},
 	"token-expires-with-lock explicit":                 {"tokens-rise no-stale-write", "pause"},
 	"renewal-does-not-compare explicit":                {exclusion, "delay"},
+	"renewal-adds-to-ttl explicit":                     {longTTL, "none"},
 	"renewal-overwrites background":                    {exclusion, ""},
 	"renewal-reacquires background":                    {exclusion, "pause"},
 	"renewal-reacquires explicit -timeout":             {exclusion, "pause"},
@@ -72,7 +74,8 @@ var correctLocks = map[string]plantedCase{
 	"correct background": {}, "correct background -timeout": {},
 	"correct watchdog -retry 0.8": {},
 	"correct watchdog":            {quick: "default"}, "correct watchdog -timeout": {},
-	"correct none -cleanup": {quick: "release.2:delay-request"},
+	"correct none -cleanup":      {quick: "release.2:delay-request"},
+	"ttl-is-rounded-up explicit": {quick: "none"},
 }
 
 // redlockBugs is keyed by the bug, and further flags of testdata/redlock.
@@ -118,6 +121,19 @@ var expiringLocks = map[string]plantedCase{
 	"postgres lock-row":          {quick: "takeover.3:delay-request"},
 }
 
+// confirmingLocks is keyed by the target, and the call of testdata/confirming that has a bug.
+var confirmingLocks = map[string]plantedCase{
+	"redis acquire":   {exclusion, "loss"},
+	"redis renew":     {exclusion, "renew.1-after-2:lose-response"},
+	"redis release":   {"calls-return", "release.1-after-2:lose-request"},
+	"redis none":      {quick: "loss"},
+	"redlock acquire": {exclusion, "wait.1-after-2:lose-response@2,3"},
+	"redlock none":    {},
+}
+
+// reentrantLocks is keyed by the flags of testdata/reentrant. Its bug needs a wrapper that nests.
+var reentrantLocks = map[string]plantedCase{"": {quick: "none"}, "-nests": {exclusion, "none"}, "-nests -counts": {quick: "loss"}}
+
 // The functions that turn the key of a case into a test.
 
 func plantedRedis(t *testing.T, key string) liveTest {
@@ -139,6 +155,15 @@ func plantedExpiring(t *testing.T, key string) liveTest {
 	return liveTest{flags: "--target " + words[0], command: goProgram(t, "expiring", flags...)}
 }
 
+func plantedConfirming(t *testing.T, key string) liveTest {
+	target, call, _ := strings.Cut(key, " ")
+	return liveTest{flags: "--target " + target, command: goProgram(t, "confirming", "-bug", call)}
+}
+
+func plantedReentrant(t *testing.T, key string) liveTest {
+	return liveTest{flags: "--target redis", command: goProgram(t, "reentrant", strings.Fields(key)...)}
+}
+
 func goProgram(t *testing.T, name string, args ...string) []string {
 	return append([]string{filepath.Join(goPrograms(t), name)}, args...)
 }
@@ -148,6 +173,9 @@ var roundsTTL = regexp.MustCompile(`round.*ttl|ttl.*round`)
 
 func (c plantedCase) check(t *testing.T, test liveTest) {
 	test.flags += " --require release-frees"
+	if c.violates == longTTL {
+		test.flags += " --require " + longTTL
+	}
 	test.omitsLease = slices.ContainsFunc(test.command, roundsTTL.MatchString)
 	switch {
 	case effort.Includes(t, effort.Exhaustive):
@@ -185,3 +213,5 @@ func TestCorrectLocksPass(t *testing.T) { testPlanted(t, correctLocks, plantedRe
 func TestPlantedRedlocks(t *testing.T)  { testPlanted(t, redlockBugs, plantedRedlock) }
 func TestExpiringLocks(t *testing.T)    { testPlanted(t, expiringLocks, plantedExpiring) }
 func TestAdvisoryLocks(t *testing.T)    { testPlanted(t, advisoryLocks, plantedAdvisory) }
+func TestConfirmingLocks(t *testing.T)  { testPlanted(t, confirmingLocks, plantedConfirming) }
+func TestReentrantLocks(t *testing.T)   { testPlanted(t, reentrantLocks, plantedReentrant) }

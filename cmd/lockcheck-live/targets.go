@@ -38,6 +38,8 @@ func (f *testFlags) validateServers(nodesGiven bool) error {
 		return errors.New("--nodes needs --target redlock")
 	case f.nodes < 2 || f.nodes > explore.MaxNodes:
 		return fmt.Errorf("--nodes must be between 2 and %d; for one server, use --target redis", explore.MaxNodes)
+	case slices.Contains(f.Require, explore.TTLWithinLease) && targets[f.target] != server.Redis:
+		return fmt.Errorf("--require %s needs --target redis or redlock", explore.TTLWithinLease)
 	case f.target != redlock:
 		f.nodes = 1
 	}

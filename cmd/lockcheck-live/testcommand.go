@@ -51,7 +51,8 @@ servers it gets LOCK_ADDRS, separated by commas, instead of LOCK_ADDR.
   release    released                       then it exits
 
 Properties: mutual-exclusion, no-stale-write, no-wrong-release, recoverable,
-tokens-rise, calls-return, valid-on-acquire, and on request release-frees.
+tokens-rise, calls-return and valid-on-acquire. release-frees and
+ttl-within-lease are warnings, unless you require them.
 
 Faults: crash, delay, loss, partition, pause and reset by default; for redis
 and redlock also clock-jump and restart, which every such lock fails.
@@ -100,7 +101,7 @@ Exit status: 0 PASSED, 1 VIOLATED, 2 cannot be tested, 3 INCOMPLETE.`,
 	f.DurationVar(&flags.Lease, "lease", time.Second, "the lock's TTL; unless you set it, two schedules\nuse "+explore.FractionalLease.String()+" to find a rounded TTL")
 	f.StringSliceVar(&flags.faults, "faults", []string{"default"}, "try these `KINDS`, or default, all or none\n")
 	f.StringSliceVar(&flags.allow, "allow", nil, "do not fail on a violation of `PROPERTY`")
-	f.StringSliceVar(&flags.require, "require", nil, "fail on the `PROPERTY` release-frees too")
+	f.StringSliceVar(&flags.require, "require", nil, "fail on the warning `PROPERTY` too: release-frees\nor ttl-within-lease")
 	f.StringVar(&flags.replay, "replay", "", "run only this `SCHEDULE`")
 	f.IntVar(&flags.Runs, "runs", 5, "replay it up to `N` times, until it fails\n")
 	f.StringVar(&flags.format, "format", "text", "print `FORMAT`: text, json, junit, svg or dot\n")

@@ -27,6 +27,7 @@ func TestBadArguments(t *testing.T) {
 		"--target redis --lease 1ms sh":                        "--lease must be",
 		"--target redis --jobs 0 sh":                           "must be positive",
 		"--target redis --allow exclusion sh":                  "choose from mutual-exclusion",
+		"--target etcd --require ttl-within-lease sh":          "needs --target redis or redlock",
 		"--target redis --replay 3:cut sh":                     "is not a schedule",
 		"--target redis --nodes 3 sh":                          "needs --target redlock",
 		"--target redlock --nodes 10 sh":                       "between 2 and 9",

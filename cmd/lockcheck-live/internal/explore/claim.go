@@ -25,7 +25,7 @@ type claim struct {
 	excess []time.Duration
 }
 
-// keys returns the expiry of a lock's keys on each server, by their names without the lock's.
+// keys returns the expiry of a lock's keys on each server, by names that are the same for all locks.
 func (r *run) keys(lock string) ([]map[string]time.Time, error) {
 	all := make([]map[string]time.Time, len(r.Upstreams))
 	for node := range all {
@@ -35,7 +35,7 @@ func (r *run) keys(lock string) ([]map[string]time.Time, error) {
 		}
 		all[node] = map[string]time.Time{}
 		for name, expiry := range keys {
-			all[node][strings.ReplaceAll(name, lock, "")] = expiry
+			all[node][strings.ReplaceAll(name, lock, "<lock>")] = expiry
 		}
 	}
 	return all, nil
@@ -66,11 +66,13 @@ func (r *run) checkClaim(c *client, e *event, until time.Time) {
 	}
 	go func() {
 		servers, err := r.keys(c.lock)
+		readAt := time.Now()
 		r.post(func() {
 			if err != nil {
 				r.fail(err)
 			} else if c.holds() && !c.lost && c.until == e.until { // else the keys may belong to a later state
 				r.recordClaim(e, until, servers)
+				r.recordTTL(e, readAt, servers)
 			}
 		})
 	}()

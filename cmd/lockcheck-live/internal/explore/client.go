@@ -215,5 +215,6 @@ func (r *run) exit(c *client, status string) {
 	if !excused && !blockedByFault {
 		r.fail(fmt.Errorf("the command ended early (%s); expected %s", r.hide(c.lock).Replace(status), c.expected()))
 	}
+	r.exitedInAcquire = r.exitedInAcquire || c.acquires()
 	r.enter(c, finished)
 }

@@ -102,6 +102,8 @@ func (t *tester) decide(p Property, trials []*trial, undecided string) Finding {
 		return Finding{Property: p, Status: NotChecked, Reason: "the command prints no token"}
 	case p == ValidOnAcquire && !t.traits.Validity && trials != nil:
 		return Finding{Property: p, Status: NotChecked, Reason: "the command prints no validity"}
+	case p == TTLWithinLease && trials != nil && t.missingTTLs(trials) != "":
+		return t.decideUnreadTTL(t.missingTTLs(trials))
 	case undecided != "" || doubt != "" && !t.Tolerates(p):
 		return Finding{Property: p, Status: Undecided, Reason: cmp.Or(doubt, undecided)}
 	case doubt != "":

@@ -2,9 +2,11 @@ package explore
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
+	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
 
 func TestHandshakesAreSkippedAndPollsMerged(t *testing.T) {
@@ -50,5 +52,36 @@ func TestLateRequestBelongsToItsCall(t *testing.T) {
 	}
 	if want := []phase{acquiring, acquiring, acquiring, holding}; !slices.Equal(phases, want) {
 		t.Errorf("got %v, want %v", phases, want)
+	}
+}
+
+// Release 0.13.0 took such a request for a handshake, so its schedules do not count it.
+func TestControlRequestIsShownAndNumberedLast(t *testing.T) {
+	const words = "KILL SET GET"
+	recorded := func() *run {
+		a := newSender(words)
+		for request := range strings.FieldsSeq(words) {
+			x := &exchange{phase: acquiring, request: []byte(request)}
+			if request == "KILL" {
+				x.kind = wire.Control
+			}
+			a.classifier.classify(x)
+			a.exchanges = append(a.exchanges, x)
+		}
+		return &run{clients: []*client{a}}
+	}
+	kill := &event{kind: delivered, exchange: recorded().clients[0].exchanges[0]}
+	if len(withoutRoutineEvents([]*event{kill})) == 0 {
+		t.Error("a trace omits the request")
+	}
+
+	learner := &tester{lexicon: newSender(words).classifier.lexicon}
+	learner.learnPoints(recorded(), recorded(), recorded())
+	var got []string
+	for _, p := range learner.reference[acquiring] {
+		got = append(got, p.shape)
+	}
+	if want := []string{"SET", "GET", "KILL"}; !slices.Equal(got, want) {
+		t.Errorf("got the points %v, want %v", got, want)
 	}
 }

@@ -87,6 +87,7 @@ func (r *run) checkProperties() findings {
 	r.checkOverlaps(&f)
 	r.checkContinuity(&f)
 	r.checkClaims(&f)
+	r.checkTTLs(&f)
 	r.checkValidity(&f)
 	r.checkTokens(&f)
 	r.checkCalls(&f)

@@ -23,9 +23,12 @@ type run struct {
 	events   []*event
 	network  network
 	claims   []claim
+	ttls     []keyTTL
 	rival    rivalOutcome // in a schedule of a takeover; 0 until C has tried
 
 	otherKeys []string // see learnOtherKeys
+
+	exitedInAcquire bool // a client did, so the code that follows its error has not run
 
 	progress  time.Duration // when a client last changed its phase, or the fault ended
 	windsDown bool          // holders release at once
@@ -144,7 +147,7 @@ func (t *tester) execute(ctx context.Context, s Schedule, m matching, playing ch
 // monotonic one, because a command computes its validity from the wall clock.
 func (r *run) discardIfStepped(step time.Duration) {
 	if step.Abs() > r.leases(0.02)+r.lag {
-		r.events, r.claims, r.stuck = nil, nil, nil
+		r.events, r.claims, r.ttls, r.stuck = nil, nil, nil, nil
 		r.fail(errors.New("the system clock was stepped"))
 	}
 }

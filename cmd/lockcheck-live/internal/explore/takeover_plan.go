@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
+
+	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
 
 // Some locks have code that runs only when a waiter finds a dead holder's lease, so no run
@@ -49,11 +51,13 @@ func (t *tester) learnTakeoverPoints(plain, contended, handover, crash, secondCr
 
 	// Load can add a request to one run: a clean-up after a timeout, or even a takeover.
 	usual := own.lexicon.commonAttempts(plain.client("B"), contended.client("A"))
+	var fresh []point
 	for _, shape := range own.lexicon.commonAttempts(crash.client("B"), secondCrash.client("B")) {
 		if !slices.Contains(usual, shape) {
-			own.reference[takingOver] = append(own.reference[takingOver], point{shape: shape})
+			fresh = append(fresh, point{shape: shape, control: own.lexicon.isControl(crash.client("B"), shape)})
 		}
 	}
+	own.reference[takingOver] = withControlLast(fresh)
 	own.reference[takingOverJointly] = own.reference[takingOver]
 	own.reference[takingOverLate] = own.reference[takingOver]
 	own.recurrences = map[phase][]recurrence{
@@ -71,6 +75,11 @@ func (l *lexicon) attemptShapes(c *client) []string {
 		}
 	}
 	return shapes
+}
+
+// isControl reports whether a client's requests of a shape are of the kind [wire.Control].
+func (l *lexicon) isControl(c *client, shape string) bool {
+	return slices.ContainsFunc(l.reclassify(c), func(x *exchange) bool { return x.shape == shape && x.kind == wire.Control })
 }
 
 // commonAttempts lists the distinct requests with which both clients tried to acquire.

@@ -247,7 +247,10 @@ func (tr *trial) progress(finished, planned int) Progress {
 	var parts []string
 	for _, p := range Properties {
 		if v := tr.violations[p]; v != nil {
-			parts, progress.Violated = append(parts, string(p)+": "+v.Summary), append(progress.Violated, p)
+			parts = append(parts, string(p)+": "+v.Summary)
+			if !tr.run.WarnsOf(p) {
+				progress.Violated = append(progress.Violated, p)
+			}
 		} else if doubt := tr.doubts[p]; doubt != "" {
 			parts = append(parts, "inconclusive: "+doubt)
 		}

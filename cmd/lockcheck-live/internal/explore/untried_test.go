@@ -64,3 +64,18 @@ func TestReplayWithoutItsSecondFaultHasRun(t *testing.T) {
 		t.Errorf("ran %v, not reached %v, undecided %q", result.Ran, result.NotReached, undecided)
 	}
 }
+
+func TestOnlyAnExitDuringAnAcquireIsListed(t *testing.T) {
+	for p, want := range map[phase]int{acquiring: 1, waiting: 1, holding: 0, releasing: 0, finished: 0} {
+		tr := outcomes("wait.1:lose-request", "p")
+		a := tr.run.clients[0]
+		a.phase = p
+		tr.run.exit(a, "exit status 1")
+
+		var result Result
+		planner(1, Traits{}).listSchedules(&result, []*trial{tr})
+		if len(result.Exits) != want {
+			t.Errorf("an exit in %s: got %v", p, result.Exits)
+		}
+	}
+}

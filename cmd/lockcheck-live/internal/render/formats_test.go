@@ -137,3 +137,30 @@ func TestFormats(t *testing.T) {
 		}
 	}
 }
+
+func TestPassNamesThePathsThatTheWrapperDidNotTake(t *testing.T) {
+	const reentry, retry = "re-entry, unless your wrapper nests", "a retry after a failed acquire, because the command exited in "
+	r := sample(explore.NotFound)
+	if got := r.untried(); !strings.Contains(got, reentry) || strings.Contains(got, retry) {
+		t.Errorf("without an exit: %s", got)
+	}
+	first, _ := explore.ParseSchedule("acquire.1:lose-request")
+	second, _ := explore.ParseSchedule("wait.1:lose-request")
+	r.Exits = []explore.Schedule{first, second}
+	if got := r.untried(); !strings.Contains(got, retry+"2 schedules, such as acquire.1:lose-request") {
+		t.Errorf("with two exits: %s", got)
+	}
+}
+
+func TestWarningOfATTLAddsOneStatusToAReplay(t *testing.T) {
+	r := sample(explore.NotFound)
+	r.Options.Replay = &r.Ran[0]
+	violation := sample(explore.Violated).Findings[0].Violation
+	r.Findings[len(r.Findings)-1] = explore.Finding{Property: explore.TTLWithinLease, Status: explore.Allowed, Violation: violation, Others: r.Ran}
+	var b strings.Builder
+	_ = Text(&b, r)
+	text := b.String()
+	if !strings.HasPrefix(text, "PASSED") || !strings.Contains(text, "ttl-within-lease  warning: ") || strings.Contains(strings.ToLower(text), "violated") {
+		t.Errorf("got:\n%s", text)
+	}
+}

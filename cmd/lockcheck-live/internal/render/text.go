@@ -45,7 +45,8 @@ func Text(w io.Writer, r *Report) error {
 	}
 	var shown []explore.Finding
 	for _, f := range r.Findings {
-		if f.Violation != nil && (f.Status != explore.Allowed || r.Options.Replay != nil) {
+		replayed := r.Options.Replay != nil && !r.Options.Incidental(f.Property)
+		if f.Violation != nil && (f.Status != explore.Allowed || replayed) {
 			lines, shown = append(lines, "", r.counterexample(f, shown)), append(shown, f)
 		}
 	}
@@ -62,8 +63,11 @@ func (r *Report) status(f explore.Finding) string {
 	case explore.Violated:
 		return "VIOLATED"
 	case explore.Allowed:
-		if !slices.Contains(r.Options.Allow, f.Property) {
+		if r.Options.WarnsOf(f.Property) {
 			return fmt.Sprintf("warning: %s; --require %s fails on it", f.Violation.Summary, f.Property)
+		}
+		if r.Options.Incidental(f.Property) {
+			return "violated, allowed: " + f.Violation.Summary
 		}
 		if f.Violation.Seen == 1 {
 			return fmt.Sprintf("violated once, in schedule %v, and allowed", f.Violation.Schedule)

@@ -111,6 +111,9 @@ func (r *redis) next(fromClient bool, data []byte) (int, *Message, error) {
 	return size, r.pending.push(m), nil
 }
 
+// controlCommands are the subcommands of CLIENT that concern other connections.
+var controlCommands = []string{"KILL", "LIST", "PAUSE", "UNBLOCK", "UNPAUSE"}
+
 func (r *redis) request(args []string) *Message {
 	m := &Message{Text: strings.Join(args, " "), TTL: redisTTL(args)}
 	script := func(reference, source string) {
@@ -122,6 +125,8 @@ func (r *redis) request(args []string) *Message {
 		m.Kind = Ping
 	case name == "AUTH" || name == "HELLO": // without the password
 		m.Text, m.Kind = name, Setup
+	case name == "CLIENT" && len(args) > 1 && slices.Contains(controlCommands, strings.ToUpper(args[1])):
+		m.Kind = Control
 	case slices.Contains([]string{"CLIENT", "CLUSTER", "COMMAND", "INFO", "QUIT", "READONLY", "ROLE", "SELECT", "SENTINEL"}, name):
 		m.Kind = Setup
 	case strings.HasSuffix(name, "SUBSCRIBE"):

@@ -24,6 +24,7 @@ const (
 	Operation Kind = iota
 	KeepAlive      // renews a lease, usually on a timer
 	Ping           // shows that the connection is alive
+	Control        // acts on other connections, or asks about them
 	Setup          // logs in, or asks about the server
 )
 

@@ -104,6 +104,7 @@ func conversations() map[string]conversation {
 	return map[string]conversation{
 		"Redis": {[]chunk{
 			client(command("AUTH", "hunter2"), command("ping")), server([]byte("+OK\r\n+PONG\r\n")),
+			client(command("CLIENT", "SETNAME", "a"), command("client", "kill", "ID", "7")), server([]byte("+OK\r\n:1\r\n")),
 			client(command("set", "k", "v", "NX", "PX", "1500")), server([]byte("_\r\n")),
 			client(command("SCRIPT", "LOAD", lua)), server([]byte("$3\r\nsha\r\n")),
 			client(command("EVALSHA", fmt.Sprintf("%x", sha1.Sum([]byte(lua))), "1", "k", "30000")), server([]byte(":1\r\n")),
@@ -112,6 +113,8 @@ func conversations() map[string]conversation {
 			server(command("subscribe", "a", "1"), command("subscribe", "b", "2"), command("message", "a", "free"), []byte("$-1\r\n")),
 		}, `AUTH {setup} -> OK
 PING {ping} -> PONG
+CLIENT SETNAME a {setup} -> OK
+CLIENT kill ID 7 {control} -> 1
 SET k v NX PX 1500 {1.5s} -> nil
 SCRIPT LOAD <script> -> sha
 EVALSHA <script> 1 k 30000 {30s} -> 1
@@ -192,7 +195,7 @@ func describe(request *Message) string {
 	for _, s := range request.Scripts {
 		text = strings.Replace(text, s.Reference, "<"+s.Kind+">", 1)
 	}
-	text += map[Kind]string{KeepAlive: " {keep-alive}", Ping: " {ping}", Setup: " {setup}"}[request.Kind]
+	text += map[Kind]string{KeepAlive: " {keep-alive}", Ping: " {ping}", Control: " {control}", Setup: " {setup}"}[request.Kind]
 	if request.TTL > 0 {
 		text += fmt.Sprintf(" {%v}", request.TTL)
 	}

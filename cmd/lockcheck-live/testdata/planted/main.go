@@ -43,6 +43,8 @@ func eval(script string) (int64, error) {
 	expiry := ttl
 	if *bug == "ttl-is-rounded-down" {
 		expiry = ttl.Truncate(time.Second)
+	} else if *bug == "ttl-is-rounded-up" { // which is no bug
+		expiry = (ttl + time.Second - 1).Truncate(time.Second)
 	}
 	return db.Eval(ctx, script, []string{name, name + ":token"}, id, expiry.Milliseconds()).Int64()
 }
@@ -123,6 +125,8 @@ func renew() (time.Time, error) {
 	switch *bug {
 	case "renewal-does-not-compare":
 		script = `return redis.call('PEXPIRE', KEYS[1], ARGV[2])`
+	case "renewal-adds-to-ttl":
+		script = `return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], redis.call('PTTL', KEYS[1]) + ARGV[2]) or 0`
 	case "renewal-overwrites":
 		script = `return redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2]) and 1`
 	case "renewal-reacquires":
