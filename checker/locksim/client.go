@@ -31,6 +31,8 @@ type Client struct {
 	token    *int64    // just returned by Token, and not yet checked
 	keeps    bool      // it has owned the lock ever since it called Release
 	released bool      // that call has succeeded
+
+	history callHistory
 }
 
 type phase int

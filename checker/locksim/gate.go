@@ -87,6 +87,7 @@ type message struct {
 	ctx      context.Context
 	node     *Node
 	label    string
+	identity poll
 	op       func() any // nil in a response
 	err      error
 	lost     bool

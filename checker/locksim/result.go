@@ -172,8 +172,8 @@ func (r *Result) String() string {
 	if len(r.extras) > 0 {
 		lines = append(lines, wrap("Also    ", r.extraBounds()))
 	}
-	if r.hidesExpiry && verdict == "PASSED" && r.options.Replay == "" {
-		lines = append(lines, wrap("Untried ", lateTakeoverLimit))
+	if verdict == "PASSED" && r.options.Replay == "" {
+		lines = append(lines, wrap("Untried ", r.untried()))
 	}
 	for _, load := range workloads {
 		if cause := r.partial[load]; cause != "" {
@@ -184,6 +184,15 @@ func (r *Result) String() string {
 		details = append(details, "", "INCOMPLETE: "+r.Incomplete)
 	}
 	return strings.Join(append(lines, details...), "\n")
+}
+
+// untried says what a pass does not cover, whatever the bounds.
+func (r *Result) untried() string {
+	const reentry = "re-entry, unless your wrapper nests"
+	if r.hidesExpiry {
+		return lateTakeoverLimit + "; " + reentry
+	}
+	return reentry
 }
 
 func (r *Result) warning(v *Violation) string {

@@ -59,12 +59,6 @@ type World struct {
 	overstay    time.Duration // the longest that a client relied on an expired lease
 }
 
-type poll struct {
-	client *Client
-	node   *Node
-	label  string
-}
-
 // run is the main goroutine of the bubble.
 func (w *World) run(setup Setup) {
 	ctx, cancel := context.WithCancel(context.Background())
@@ -168,6 +162,7 @@ func (w *World) collect() {
 		if m.op != nil {
 			m.previous = w.log(&event{kind: sendEvent, client: m.client, node: m.node, label: m.label})
 			m.sent = m.previous
+			m.identity = m.client.identify(m.sent)
 		}
 		w.queue = append(w.queue, m)
 	}
@@ -206,7 +201,7 @@ func (w *World) decide(ready []*message) {
 		w.execute(m)
 		return
 	}
-	repeat := m.client.phase == waiting && w.polls[poll{m.client, m.node, m.label}]
+	repeat := m.client.phase == waiting && w.polls[m.identity]
 	p := point{hash: w.hash, at: time.Since(w.start), client: m.client, phase: m.client.phase, ready: len(ready), write: m.node == &w.storage.Node, repeat: repeat}
 	p.alone = w.clients[1-m.client.index].phase >= finished
 	if deadline, ok := m.ctx.Deadline(); ok {
@@ -234,7 +229,7 @@ func (w *World) execute(m *message) {
 	m.op = nil
 	m.delay = nil
 	m.previous = e
-	w.polls[poll{c, m.node, m.label}] = true
+	w.polls[m.identity] = true
 	seized := m.node.owner != nil && m.node.owner != c && m.node.record.Expires.IsZero()
 	changed, harm := w.updateRecord(m.node, c)
 	e.text += harm
