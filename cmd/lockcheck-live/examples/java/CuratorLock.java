@@ -32,6 +32,8 @@ public class CuratorLock {
                 lock.release();
                 lock.acquire();
             }
+            lock.acquire(); // re-enter
+            lock.release(); // only the inner hold may end
             System.out.println("acquired");
             if (!client.getZookeeperClient().isConnected() || expired) { // the listener may have run before that line
                 System.out.println("lost");

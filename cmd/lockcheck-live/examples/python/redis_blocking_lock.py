@@ -13,9 +13,9 @@ lock = client.lock(os.environ["LOCK_NAME"], ttl_ms / 1000)
 print("ready")
 input()
 while True:
-    lock.acquire()  # blocks, and does not say when its last request left
-    until = time.time() * 1000 + ttl_ms
-    with contextlib.suppress(LockNotOwnedError):
+    with contextlib.suppress(LockNotOwnedError, redis.ConnectionError, redis.TimeoutError):
+        lock.acquire()  # blocks, and does not say when its last request left
+        until = time.time() * 1000 + ttl_ms
         lock.reacquire()  # sets the full TTL, if the lock is still ours
         break
 print(f"acquired until={until}")
