@@ -67,6 +67,11 @@ func TestExamplesLint(t *testing.T) {
 	if !strings.Contains(readFile(t, "../../docs/guides", "test-your-code.md"), "```python\n"+loop) {
 		t.Error("the guide does not show the loop of redis_blocking_lock.py as it is")
 	}
+	nested := regexp.MustCompile(`(?s)lock.acquire\(\); // re-enter.*?"acquired"\);\n`).FindString(readFile(t, "examples/java", "CuratorLock.java"))
+	nested = regexp.MustCompile(`\n +`).ReplaceAllString(nested, "\n")
+	if !strings.Contains(readFile(t, "../../docs/guides", "test-your-code.md"), "```java\n"+nested+"```") {
+		t.Error("the guide does not show the nested hold of CuratorLock.java as it is")
+	}
 }
 
 // The wrapper's copy shows that the fault reaches it as an error. So the wrapper itself, which

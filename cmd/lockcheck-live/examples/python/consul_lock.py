@@ -1,5 +1,6 @@
 """A Consul session lock over HTTP, without renewal. Needs a lease of whole seconds."""
 
+import contextlib
 import json
 import os
 import time
@@ -20,10 +21,11 @@ print("ready")
 input()
 while True:
     until = time.time() * 1000 + ttl
-    session = put("session/create", {"TTL": f"{ttl}ms", "LockDelay": "1ms"})["ID"]
-    if put(f"kv/{name}?acquire={session}"):
-        break
-    put(f"session/destroy/{session}")
+    with contextlib.suppress(OSError):  # a session that is left behind expires
+        session = put("session/create", {"TTL": f"{ttl}ms", "LockDelay": "1ms"})["ID"]
+        if put(f"kv/{name}?acquire={session}"):
+            break
+        put(f"session/destroy/{session}")
     time.sleep(0.1)
 print(f"acquired until={until}")
 input()

@@ -22,8 +22,11 @@ print("ready renew")
 input()
 while True:
     until = time.time() * 1000 + ttl
-    if row := db.execute(ACQUIRE, {"name": name, "ttl": ttl}).fetchone():
-        break
+    with contextlib.suppress(psycopg.OperationalError):
+        if db.closed:
+            db = psycopg.connect(autocommit=True)
+        if row := db.execute(ACQUIRE, {"name": name, "ttl": ttl}).fetchone():
+            break
     time.sleep(0.05)
 print(f"acquired until={until} token={row[0]}")
 while input() == "renew":
