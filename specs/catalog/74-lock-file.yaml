@@ -33,7 +33,7 @@ verdict: safe
 assumes: {that: fencing also discards the old holder's writes in flight}
 weakened:
   - {params: {fence: never}, title: the old holder keeps running, violated: [no-stale-write]}
-  - {params: {break: two-step}, title: a second breaker removes the new file, violated: [no-stale-write]}
+  - {params: {break: two-step}, title: a second breaker removes the new file, violated: [no-stale-write, no-wrong-release]}
 ---
 name: proper-lockfile
 base: lock-file

@@ -7,7 +7,8 @@ lock-file:
   - {faults: partition, verdict: unsafe, violated: [no-stale-write], length: 10, states: 586, transitions: 2315, depth: 29}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write], length: 9, states: 180, transitions: 638, depth: 23}
   - {faults: none, params: {break: two-step}, verdict: safe, states: 9, transitions: 20, depth: 6, unreached: [a late write is attempted]}
-  - {faults: crash, params: {break: two-step}, verdict: unsafe, violated: [no-stale-write], length: 13, states: 727, transitions: 3221, depth: 45}
+  - {faults: crash, params: {break: two-step, guard: reject-lower}, verdict: unsafe, violated: [no-wrong-release], length: 8, states: 647, transitions: 2825, depth: 34}
+  - {faults: crash, params: {break: two-step}, verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 13, states: 1121, transitions: 4894, depth: 45}
   - {faults: pause, params: {release: blind}, verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 11, states: 1171, transitions: 4308, depth: 31}
   - {faults: none, params: {refresh: "off"}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 172, transitions: 455, depth: 23}
   - {params: {fence: watchdog}, verdict: safe, states: 137, transitions: 610, depth: 16, unreached: [a late write is attempted]}
