@@ -84,7 +84,7 @@ type Entry struct {
 
 	// Conditions are assumptions of the spec that an operator or the application can make false. Results
 	// list them beside the Caveats, but no gate rejects them, so they have no Kind. The first entry of a
-	// file states them for all.
+	// file states them for all, and a product can add its own.
 	Conditions []Caveat `yaml:"conditions"`
 
 	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
@@ -92,6 +92,8 @@ type Entry struct {
 	Remark  string     `yaml:"remark"` // shown as a note with every verdict
 	// RemarkSuggests lists the faults that Remark tells the user to try. A check that has them all omits it.
 	RemarkSuggests []string `yaml:"remark-suggests"`
+	// RemarkWhen limits Remark to checks with these parameters, as in [Caveat.When].
+	RemarkWhen map[string]string `yaml:"remark-when"`
 	// Prevention says, by fault kind, how a deployment avoids that fault. It is shown as a note if
 	// the counterexample has the fault, and is inherited like NotApplicable.
 	Prevention map[string]string `yaml:"prevention"`
@@ -158,6 +160,14 @@ type Exemption struct {
 func (e Entry) Exempt(kind string, params map[string]string) bool {
 	x := e.NotApplicable[kind]
 	return Assumption{That: x.Reason, Unless: x.Unless}.Applies(overlay(e.Params, params))
+}
+
+// RemarkFor returns the remark for a check with these parameters, or "".
+func (e Entry) RemarkFor(params map[string]string) string {
+	if !hasAll(params, e.RemarkWhen) {
+		return ""
+	}
+	return e.Remark
 }
 
 // ConditionalDefault changes defaults for some parameters, such as those that make a search large.
@@ -286,7 +296,7 @@ func (e Entry) inherit(base Entry) Entry {
 	e.Spec, e.Family = base.Spec, base.Family
 	e.Backend = cmp.Or(e.Backend, base.Backend)
 	if e.Remark == "" {
-		e.Remark, e.RemarkSuggests = base.Remark, base.RemarkSuggests
+		e.Remark, e.RemarkSuggests, e.RemarkWhen = base.Remark, base.RemarkSuggests, base.RemarkWhen
 	}
 	e.Faults = cmp.Or(e.Faults, base.Faults)
 	e.Params = overlay(base.Params, e.Params)

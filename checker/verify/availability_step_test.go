@@ -44,7 +44,7 @@ func TestWhichStepsBackCount(t *testing.T) {
 		{lock: "redlock", flags: "nodes=2 clock-jump=2s", longest: "10s"},
 		{lock: "redlock", flags: "nodes=3 faults=clock-jump=2 max-jump=2s timed", longest: "10s"},
 		{lock: "redlock", flags: "nodes=3 faults=clock-jump=1", longest: "8s"},
-		{lock: "node-redlock", flags: "nodes=3 clock-jump=2s", longest: "10.3s"},
+		{lock: "node-redlock", flags: "nodes=3 clock-jump=2s", longest: "13.3s"},
 		{lock: "python-etcd3", flags: "clock-jump=2s", longest: "1m0.5s"},
 	} {
 		q, _ := takeoverOf(t, c.lock, c.flags+" max-failover=1h")

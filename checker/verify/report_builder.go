@@ -98,7 +98,7 @@ func (b reportBuilder) noteHowFound() {
 // noteRemark adds the catalogue's note on the lock, unless it suggests faults that the check has already.
 func (b reportBuilder) noteRemark() {
 	r := b.report
-	remark := b.Entry.Remark
+	remark := b.Entry.RemarkFor(b.Settings.Params)
 	suggested := b.Entry.RemarkSuggests
 	isOff := func(kind string) bool { return !b.Enables(kind) }
 	hasSuggested := suggested != nil && !slices.ContainsFunc(suggested, isOff)

@@ -25,7 +25,7 @@ type fixTrial struct {
 	sentences []string // verbatim; if you change one, make the trial follow the new words
 }
 
-var fixTrials = slices.Concat(redisFixes, redisServerFixes, sessionLockFixes, rowFixes, replicationFixes, etcdFixes, zooKeeperFixes, twoResourceFixes)
+var fixTrials = slices.Concat(redisFixes, watchdogFixes, redisServerFixes, sessionLockFixes, rowFixes, replicationFixes, etcdFixes, zooKeeperFixes, twoResourceFixes)
 
 func TestFixes(t *testing.T) {
 	t.Parallel()

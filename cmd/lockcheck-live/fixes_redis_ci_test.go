@@ -153,14 +153,14 @@ func tryWatchdog(t *testing.T) {
 	expectNoHarm(t, "the stated interval", grantedTwice(must(time.ParseDuration(string(stated[1])))(t)))
 }
 
-var shedLock = fixture("shedlock", `cp testdata/fixes/pom.xml testdata/fixes/LateUnlock.java "$OUT"
+var javaFixes = fixture("fixes", `cp testdata/fixes/pom.xml testdata/fixes/*.java "$OUT"
 	cd "$OUT"
 	mvn -q -B dependency:copy-dependencies
-	javac -Xlint:all -cp 'lib/*' LateUnlock.java`)
+	javac -Xlint:all -cp 'lib/*' *.java`)
 
 func tryShedLock(t *testing.T) {
 	s, r := stockRedis(t)
-	dir := shedLock(t)
+	dir := javaFixes(t)
 	race := func(provider string) (freed, stale bool) {
 		r.do("FLUSHALL")
 		cmd := exec.Command("java", "-cp", dir+":"+dir+"/lib/*", "LateUnlock", s.Addr, provider, r.script("acquire"), r.script("release"))

@@ -209,6 +209,11 @@ token: Use the create revision of Mutex.Key() as the token; for data in etcd, pu
 caveats:
   - {kind: assumed, when: {recheck: "yes"}, faults: [pause, freeze, partition, renewal-stops, reap], assumes: the client is 3.5 or later, text: "For 3.4, use --recheck no."}
   - {kind: assumed, when: {session: fresh}, faults: [delay, loss, partition], assumes: each attempt has a new Session, text: "If you reuse one, use --session kept."}
+conditions:
+  - faults: [loss, partition]
+    properties: [recoverable]
+    assumes: you close the Session or unlock again if Unlock fails
+    text: Until then its keep-alives keep the lock.
 ---
 name: etcdctl
 base: etcd

@@ -15,6 +15,11 @@ notes:
   - From 5.5, FencedLock needs an Enterprise licence.
 conditions:
   - {when: {mode: cp}, faults: [failover], assumes: the CP group keeps its majority and its data}
+  - when: {failed-unlock: retries}
+    faults: [partition, failover]
+    properties: [recoverable]
+    assumes: you call unlock() again if it times out
+    text: Otherwise the client's heartbeats keep the lock.
 verdict: unsafe
 recipe: version-check
 language: java
@@ -22,6 +27,7 @@ token: Use the fence from lockAndGetFence() as the token.
 repairs:
   - {params: {guard: reject-lower, mode: cp}, title: "set cp-member-count to 3 or more, and let storage check the fence from lockAndGetFence()"}
   - {params: {guard: reject-lower}, title: storage checks the fence from lockAndGetFence()}
+  - {params: {failed-unlock: retries}, title: "if unlock() throws OperationTimeoutException, call it again from the same thread"}
   - {params: {retry: same-id}, title: leave retries to the client library}
   - {params: {mode: cp}, title: set cp-member-count to 3 or more}
 takeover:
@@ -37,7 +43,7 @@ spec: fenced-lock.murphi
 title: FencedLock whose fence storage checks
 family: single service
 backend: Hazelcast
-params: {guard: reject-lower}
+params: {guard: reject-lower, failed-unlock: retries}
 durations: {session-ttl: 300s, heartbeat-interval: 5s}
 sources:
   session-ttl: &file hazelcast/hazelcast hazelcast/src/main/java/com/hazelcast/config/cp/CPSubsystemConfig.java
@@ -48,3 +54,4 @@ repairs:
   - {params: {mode: cp}, title: set cp-member-count to 3 or more}
 weakened:
   - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
+  - {params: {failed-unlock: gives-up}, title: an unlock that times out is not retried, violated: [recoverable]}

@@ -119,6 +119,8 @@ ttl-watchdog:
   - {faults: none, params: {hold: overruns}, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused], note: "renewals make a long hold last"}
   - {params: {guard: reject-lower}, verdict: safe, states: 11955, transitions: 77793, depth: 26}
   - {verdict: unsafe, violated: [no-stale-write], length: 13, states: 20706, transitions: 134156, depth: 41, seconds: 0.1}
+  - {faults: partition, params: {failed-release: renews}, verdict: unsafe, violated: [no-stale-write, recoverable], length: 12, states: 7009, transitions: 34527, depth: 42}
+  - {faults: loss, params: {failed-release: renews}, verdict: unsafe, violated: [no-stale-write, recoverable], length: 13, states: 3588, transitions: 17793, depth: 42}
 
 ttl-in-store:
   - {verdict: safe, states: 2689, transitions: 14020, depth: 25, seconds: 0.1}

@@ -1,0 +1,53 @@
+//go:build ci
+
+package main
+
+import (
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"testing"
+)
+
+var watchdogFixes = []fixTrial{
+	{"redis-py: a watchdog", tryRedisPyWatchdog, []string{
+		"create the lock with thread_local=False, and let a watchdog thread call its reacquire()",
+	}},
+	{"Spring: your own renewals", trySpringRenewals, []string{
+		"call renewLock() from your own task, which you cancel before unlock()",
+		"set no renewal task scheduler. Call renewLock() from your own task, and cancel that before unlock()",
+	}},
+}
+
+func tryRedisPyWatchdog(t *testing.T) {
+	s, r := stockRedis(t)
+	interpreter := filepath.Join(python(t), "venv/bin/python")
+	expectCure(t, "thread_local=False", func(fixed bool) bool {
+		r.do("FLUSHALL")
+		cmd := exec.Command(interpreter, "testdata/fixes/renew_from_thread.py", s.Addr, strconv.FormatBool(!fixed))
+		var renewed bool
+		must(fmt.Sscan(string(must(cmd.Output())(t)), &renewed))(t)
+		return !renewed
+	})
+}
+
+// A lease that is still renewed after unlock() has thrown blocks the lock for good.
+func trySpringRenewals(t *testing.T) {
+	s, r := stockRedis(t)
+	dir := javaFixes(t)
+	expectCure(t, "task of the holder's own", func(fixed bool) bool {
+		r.do("FLUSHALL")
+		renewer := "scheduler"
+		if fixed {
+			renewer = "own"
+		}
+		cmd := exec.Command("java", "-cp", dir+":"+dir+"/lib/*", "FailedUnlock", s.Addr, renewer)
+		var renewedBefore, renewedAfter bool
+		must(fmt.Sscan(string(must(cmd.Output())(t)), &renewedBefore, &renewedAfter))(t)
+		if !renewedBefore {
+			t.Errorf("%s does not renew a lock that is held", renewer)
+		}
+		return renewedAfter
+	})
+}
