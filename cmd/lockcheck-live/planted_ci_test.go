@@ -128,7 +128,7 @@ var confirmingLocks = map[string]plantedCase{
 	"redis release":   {"calls-return", "release.1-after-2:lose-request"},
 	"redis none":      {quick: "loss"},
 	"redlock acquire": {exclusion, "wait.1-after-2:lose-response@2,3"},
-	"redlock none":    {},
+	"redlock none":    {quick: "acquire.1-after-2:pause@2"},
 }
 
 // reentrantLocks is keyed by the flags of testdata/reentrant. Its bug needs a wrapper that nests.

@@ -165,14 +165,14 @@ func (r *run) checkContinuity(f *findings) {
 // answered another attempt shortly before.
 func (r *run) checkValidity(f *findings) {
 	for _, c := range r.expiredGrants() {
-		attempts := map[string]*exchange{} // the latest, by server and shape
+		earlier := map[string][]*exchange{} // by server and shape
 		for _, x := range c.exchanges {
 			if x.handshake || x.periodic() || x.sent > c.grant.at {
 				continue
 			}
 			key := fmt.Sprint(x.node, x.shape)
-			previous := attempts[key]
-			attempts[key] = x
+			previous := r.inPreviousAttempt(x, earlier[key])
+			earlier[key] = append(earlier[key], x)
 			if previous == nil || previous.response == nil || previous.faulted {
 				continue
 			}
@@ -184,6 +184,21 @@ func (r *run) checkValidity(f *findings) {
 			}
 		}
 	}
+}
+
+// inPreviousAttempt returns the counterpart of a request among the earlier ones of its server
+// and shape, or nil. One attempt can have several, such as a read before and after its write.
+func (r *run) inPreviousAttempt(x *exchange, earlier []*exchange) *exchange {
+	perAttempt := 1
+	for _, p := range r.reference[acquiring] {
+		if p.shape == x.shape {
+			perAttempt = max(1, p.sent[x.node])
+		}
+	}
+	if len(earlier) < perAttempt {
+		return nil
+	}
+	return earlier[len(earlier)-perAttempt]
 }
 
 // expiredGrants returns the clients whose validity had ended when they acquired.

@@ -159,3 +159,21 @@ func TestRecurrenceInATakeover(t *testing.T) {
 		t.Errorf("got the points %q, want %q", got, want)
 	}
 }
+
+// A pause within an attempt can end its validity, which is no fault of the lock.
+func TestRecurrenceIsNoFurtherAttempt(t *testing.T) {
+	lock := script{acquiring: "GET SET GET"}
+	for attempts, violated := range map[string]bool{"GET SET GET": false, "GET SET GET . GET SET GET": true} {
+		r := history("1201 A acquired until=1000", 0)
+		r.reference = learnLock(1, lock, lock).reference
+		a := r.clients[0]
+		a.grant = r.find("A", acquired)
+		a.exchanges = script{acquiring: attempts}.play(1).exchanges
+		for _, x := range a.exchanges {
+			x.sent += 1100 * time.Millisecond
+		}
+		if got := r.checkProperties().violations[ValidOnAcquire] != nil; got != violated {
+			t.Errorf("%s: violated %t", attempts, got)
+		}
+	}
+}
