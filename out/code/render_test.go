@@ -147,8 +147,8 @@ func look(f code.File) string {
 // notInCode are the parameters that say what the environment does, or how often, and
 // change nothing that is written.
 var notInCode = []string{
-	"reads",                                                                                                                       // fenced wherever storage compares tokens
-	"clients", "hold", "counter", "taken", "generators", "backwards", "ticks", "renewer-ends", "on-renewal-failure", "hold-count", // ttl
+	"reads",                                                                                                                                         // fenced wherever storage compares tokens
+	"clients", "hold", "counter", "taken", "generators", "backwards", "ticks", "renewer-ends", "on-renewal-failure", "hold-count", "failed-release", // ttl
 	"straggler", "restart", "pauses", "check", "watch-validity", "value", "max-token", // redlock
 	"hits", "interrupt", "lost", "wake-up", // zkqueue
 	"leader-check", "release", "wait", // etcd

@@ -3,6 +3,7 @@ name: fenced-lock
 aliases: [hazelcast]
 spec: fenced-lock.murphi
 title: FencedLock whose fence nobody checks
+keywords: [stuck, never released]
 family: single service
 backend: Hazelcast
 products: [Hazelcast FencedLock]
@@ -27,7 +28,7 @@ token: Use the fence from lockAndGetFence() as the token.
 repairs:
   - {params: {guard: reject-lower, mode: cp}, title: "set cp-member-count to 3 or more, and let storage check the fence from lockAndGetFence()"}
   - {params: {guard: reject-lower}, title: storage checks the fence from lockAndGetFence()}
-  - {params: {failed-unlock: retries}, title: "if unlock() throws OperationTimeoutException, call it again from the same thread"}
+  - {params: {failed-unlock: retries}, title: "call unlock() again, from the same thread, if it throws OperationTimeoutException"}
   - {params: {retry: same-id}, title: leave retries to the client library}
   - {params: {mode: cp}, title: set cp-member-count to 3 or more}
 takeover:
