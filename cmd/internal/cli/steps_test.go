@@ -34,7 +34,7 @@ func requireWordings(t *testing.T, all []wording) {
 
 func TestStepsSayWhatTheRaceNeeds(t *testing.T) {
 	requireWordings(t, []wording{
-		{args: "lock-file --break two-step --faults crash", has: `\(A has restarted\).* B breaks the lock .* A breaks the lock \(this ends B's lock\)`},
+		{args: "lock-file --break two-step --faults crash", has: `\(A has restarted\).* A breaks the lock .* B removes a newer lock file .*\(this ends A's lock\)`},
 		{args: "../../../specs/starter/starter.murphi", has: `\[fault: delay\] at \S*starter.murphi:\d+ .*\[VIOLATION\] at \S*starter.murphi:\d+`},
 		{args: "zookeeper --session-timeout 10s --pause 5s", has: `must reconnect \(once it runs again, that takes up to 2.1s\)`, lacks: `murphi:`},
 		{args: "proper-lockfile", has: `A finishes and releases \(this ends B's lock\)`},
