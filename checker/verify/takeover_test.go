@@ -2,6 +2,7 @@ package verify
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -68,6 +69,11 @@ func TestDeclaredCasesExist(t *testing.T) {
 		values := map[string][]string{}
 		for _, info := range murphi.Params(must(Library(e.Name)).Peek()) {
 			values[info.Flag] = info.Values
+		}
+		for _, o := range e.Options() {
+			if o.Loop && o.Values != nil {
+				values[o.Name] = append(slices.Collect(maps.Keys(o.Values)), "unknown")
+			}
 		}
 		for _, c := range cases {
 			for flag, value := range subject.Merged(c.When, c.Unless) {

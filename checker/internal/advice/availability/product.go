@@ -225,7 +225,9 @@ func (p *Product) evaluate() error {
 
 // holds reports whether the product's options and parameters meet a condition.
 func (p *Product) holds(c condition) bool {
-	value := func(name string) string { return cmp.Or(p.options[name], p.settings.Params[name]) }
+	value := func(name string) string {
+		return cmp.Or(p.options[name], p.settings.Params[name], p.config.Asked.LoopOptions[name])
+	}
 	for name, wanted := range c.When {
 		if value(name) != wanted {
 			return false

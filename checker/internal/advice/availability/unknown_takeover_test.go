@@ -29,3 +29,21 @@ func TestUnknownTakeoverMeetsNoRequirement(t *testing.T) {
 		t.Errorf("got %t, %v", met, err)
 	}
 }
+
+// With a lease of 12s, a real takeover took 23s.
+func TestOptionCanMakeATakeoverUnknown(t *testing.T) {
+	for lockType, known := range map[string]bool{"spin_lock": true, "pub_sub_lock": false, "unknown": false} {
+		c := configOf(t, "spring-redis")
+		c.Asked.LoopOptions = map[string]string{"redisLockType": lockType}
+		p, err := TakeoverOf(c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if met, err := p.meets(61 * time.Second); met != known || (err == nil) != known {
+			t.Errorf("%s: got %t, %v", lockType, met, err)
+		}
+		if met, err := p.meets(59 * time.Second); met || err != nil {
+			t.Errorf("%s, within less than the lease: got %t, %v", lockType, met, err)
+		}
+	}
+}

@@ -23,12 +23,12 @@ const Unknown = "unknown"
 func loopValue(o specs.Option, value string) (string, error) {
 	value = strings.ToLower(strings.TrimSpace(value))
 	_, special := o.Values[value]
-	switch isSwitch := o.Values["true"] != nil; {
-	case value == Unknown || isSwitch && special:
+	switch isChoice := len(o.Values) > 1 && o.Values["0"] == nil; {
+	case value == Unknown || isChoice && special:
 		return value, nil
 	case o.Anything: // and so may be a secret
 		return "set", nil
-	case isSwitch:
+	case isChoice:
 		return "", fmt.Errorf("want %s", phrase.Or(slices.Sorted(maps.Keys(o.Values))))
 	case o.Count:
 		n, err := strconv.ParseUint(value, 10, 16)
