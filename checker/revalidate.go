@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"lockcheck/checker/internal/search/stamps"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -65,7 +66,16 @@ func (c LeadsTo) Confirm(of Trace, m *syntax.Model, ranks bool) (*Trace, error) 
 	if err != nil {
 		return nil, err
 	}
-	why, err := run.CheckLasso(*t.Loop, c.Trigger, c.Goal)
+
+	// The loop may return to its first state only once stale reads have one number.
+	searched := run
+	if tidied := stamps.Tidy(m); tidied != m {
+		searched, err = t.Replay(tidied, ranks)
+		if err != nil {
+			return nil, err
+		}
+	}
+	why, err := searched.CheckLasso(*t.Loop, c.Trigger, c.Goal)
 	t.fill(run)
 	t.narrate(m, run, namesTokens(c.Name, ""))
 	t.Why = newWhy(why)

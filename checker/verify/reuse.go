@@ -126,8 +126,8 @@ func (t *Target) planFrom(req Request, findDonor func(resolved *Plan) *Plan) (*P
 		return p, err
 	}
 
-	sameProgram := p.Model == donor.Model && reflect.DeepEqual(p.compileOptions(), donor.compileOptions())
-	if sameProgram {
+	sameCode := p.Model == donor.Model && p.tidiesStamps() == donor.tidiesStamps()
+	if sameCode && reflect.DeepEqual(p.compileOptions(), donor.compileOptions()) {
 		p.System = donor.System
 		p.compiled = donor.compiled
 	}

@@ -17,7 +17,7 @@ func NewObserver(p *verify.Plan, funcs ...string) *Observer {
 
 // Explore returns the graph of all states, or nil if there are more than limit.
 func Explore(p *verify.Plan, limit int) *report.StateGraph {
-	g, ok := naive.Explore(p.Model, naive.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
+	g, ok := naive.Explore(p.SearchedModel(), naive.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
 	if !ok {
 		return nil
 	}

@@ -57,6 +57,8 @@ var rumurChecks = append([]string{
 	clitest.StarterFiles[0] + " --fencing --faults delay=1,crash=1",
 	clitest.StarterFiles[0] + " --fencing --workload rmw --faults pause",
 	clitest.HeartbeatFile,
+	clitest.StarterFiles[0] + " --fencing --workload rmw --faults delay",
+	clitest.StarterFiles[0] + " --fencing --workload rmw --reads fenced --faults pause=1",
 	clitest.TextbookFile("ttl"),
 	clitest.TextbookFile("ttl") + " --guard reject-lower --faults failover",
 	clitest.TextbookFile("ttl") + " --expiry separate --faults crash",
