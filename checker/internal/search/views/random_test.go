@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,8 +34,15 @@ invariant "flag" !bad;
 `
 
 // randomModel combines the constructs that the soundness argument distinguishes.
-// In its pieces, # stands for a random phase.
-func randomModel(seed uint64) string {
+func randomModel(seed uint64) string { return randomModelWith(seed, additions{prelude: declarations}) }
+
+// additions extend a random model. In all its pieces, # stands for a random phase.
+type additions struct {
+	prelude         string   // the declarations, and any fixed rules
+	guards, effects []string // each rule gets one of each, beside its usual ones
+}
+
+func randomModelWith(seed uint64, more additions) string {
 	r := rand.New(rand.NewPCG(seed, 23))
 	pick := func(pieces ...string) string {
 		text := pieces[r.IntN(len(pieces))]
@@ -63,7 +71,7 @@ func randomModel(seed uint64) string {
 		guards = append(guards, "some(#)", "exists d: client do d != c & at[d] = # end", "(some(1) & some(2))")
 		effects = append(effects, "if some(#) then g := #; end", "at[c] := some(#) ? # : #")
 	}
-	text := declarations
+	text := more.prelude
 	for i := range 2 + r.IntN(3) {
 		header, guard, effect := pick(params...), pick(guards...), pick(effects...)
 		if strings.Contains(header, "e:") {
@@ -71,6 +79,10 @@ func randomModel(seed uint64) string {
 		}
 		if i == 2 {
 			effect += "; held[c] := 0"
+		}
+		if more.guards != nil {
+			guard += " & " + pick(more.guards...)
+			effect += "; " + pick(more.effects...)
 		}
 		text += fmt.Sprintf("ruleset %s do rule at[c] = %d & %s ==> begin at[c] := %d; %s; end; end;\n", header, i%3, guard, (i+1)%3, effect)
 	}
@@ -112,20 +124,57 @@ func confirm(t *testing.T, p *prover, n, maxStates int) error {
 	w := p.workers[0]
 	w.out = changes{}
 	m := &machine{compiled: &compiled{}, result: make(state, p.size(n))}
-	m.use(space.System.(*vm.Program))
+	searched := space.System.(*vm.Program)
+	viewed, project, err := projectionOf(p, n, searched)
+	if err != nil {
+		return err
+	}
+	m.use(viewed)
 	_, m.leaves = layOut(tree, client)
-	m.values = make([]int64, len(m.leaves))
+	m.values = make([]int64, len(viewed.Decode(nil)))
 	for i := range space.Levels {
-		m.out.States = space.State(i)
+		m.out.States = project(space.State(i))
 		s, err := m.successor(0)
 		if err != nil {
 			return err
 		}
 		if w.addViews(s, nil); len(w.out.found) > 0 {
-			return fmt.Errorf("a view of %v is missing", m.program.Decode(space.State(i)))
+			return fmt.Errorf("a view of %v is missing", searched.Decode(space.State(i)))
 		}
 	}
 	return nil
+}
+
+// projectionOf maps the states of a search with n clients to those whose views a proof must have.
+// It also returns the program that those belong to.
+func projectionOf(p *prover, n int, searched *vm.Program) (*vm.Program, func([]uint64) []uint64, error) {
+	if !p.WithoutStalls {
+		return searched, slices.Clone, nil
+	}
+	if _, err := p.tree(n); err != nil {
+		return nil, nil, err
+	}
+	key := programKey{clients: n, pins: p.effects != nil, form: coarse}
+	viewed, err := p.program(key)
+	if err != nil {
+		return nil, nil, err
+	}
+	key.form = defined
+	whole, err := p.program(key)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	project := viewed.Projection(whole)
+	values := slices.Repeat([]int64{vm.Undefined}, len(whole.Decode(nil))) // the pins stay so
+	packed := make([]uint64, whole.Words())
+	return viewed, func(s []uint64) []uint64 {
+		searched.Unpack(s, values)
+		if !whole.Pack(values, packed) {
+			panic("a variable that counts as defined is not")
+		}
+		return project(packed)
+	}, nil
 }
 
 func TestRandomModels(t *testing.T) {
@@ -150,7 +199,9 @@ func TestRandomModels(t *testing.T) {
 }
 
 // TestGrammarModels is TestRandomModels for models that use every construct.
-func TestGrammarModels(t *testing.T) {
+func TestGrammarModels(t *testing.T) { confirmGrammarModels(t, problemOf) }
+
+func confirmGrammarModels(t *testing.T, problemOf func(*testing.T, string) Problem) {
 	models, proved := effort.Size[uint64](30, 30, 150, 3000), uint64(0)
 	for seed := range models {
 		text := strings.ReplaceAll(grammar.Model(seed, grammar.Options{Careful: true}), "liveness", "cover")
