@@ -23,7 +23,8 @@ type budget struct {
 
 var (
 	proofBudget  = budget{verdict: 2_500_000, cell: 1_000_000, harm: 100_000}
-	searchBudget = budget{verdict: 1_000_000, cell: 100_000, harm: 100_000} // for each further number of clients
+	coarseBudget = budget{verdict: 2_500_000, cell: 1_000_000, harm: 150_000} // for a proof without stalls
+	searchBudget = budget{verdict: 1_000_000, cell: 100_000, harm: 100_000}   // for each further number of clients
 )
 
 // A timed run has two or three clients, because each further one multiplies the zones.
@@ -278,7 +279,7 @@ func (g *generalization) attempt(ctx context.Context, goals []string) (*checker.
 		}
 	}
 
-	res, err := c.Prove(ctx, goals, g.limitedTo(g.maxStates(proofBudget, 1)))
+	res, err := g.runProofs(ctx, c, goals)
 	switch {
 	case probe.Bug(err) != nil:
 		return nil, err
@@ -288,6 +289,23 @@ func (g *generalization) attempt(ctx context.Context, goals []string) (*checker.
 		return unsupported(needsTiming)
 	}
 	return res, nil
+}
+
+// runProofs returns the outcome of the proof of c. Fencing does not depend on who is stalled, so for goals
+// about lost data it first tries the much smaller proof without stalls. If that fails, it says nothing.
+func (g *generalization) runProofs(ctx context.Context, c *Check, goals []string) (*checker.Result, error) {
+	isLesser := func(name string) bool { return !words.LosesData(name) }
+	if len(goals) > 0 && !slices.ContainsFunc(goals, isLesser) {
+		res, err := c.ProveWithoutStalls(ctx, goals, g.limitedTo(g.maxStates(coarseBudget, 1)))
+		if probe.Bug(err) != nil {
+			return nil, err
+		}
+		isFinal := err == nil && res != nil && (res.Verdict == checker.Safe || !report.Reproducible(res))
+		if isFinal {
+			return res, nil
+		}
+	}
+	return c.Prove(ctx, goals, g.limitedTo(g.maxStates(proofBudget, 1)))
 }
 
 // searchMoreClients adds one client at a time, up to most, until a search is too large or violates a

@@ -56,6 +56,26 @@ func TestProofs(t *testing.T) {
 	})
 }
 
+func TestProofsWithoutStalls(t *testing.T) {
+	const coarse = "own, coarse proof@2500000"
+	checkRules(t, []rule{
+		{"it comes first", with(), script{"own": "H--", "coarse proof": "H--"}, coarse, "SAFE H"},
+		{"an alarm decides nothing", with(), script{"own": "H--", "coarse proof": notProved, "proof": "H--"}, coarse + ", proof@2500000", "SAFE H"},
+		{"nor does its size", with(), script{"own": "H--", "coarse proof": "?-- states", "proof": notProved},
+			coarse + ", proof@2500000", "INCOMPLETE ? abstraction"},
+		{"nor a size that the model refuses", with(), script{"own": "H--", "coarse proof": "error", "proof": "H--"}, coarse + ", proof@2500000", "SAFE H"},
+		{"it has a bug", with(), script{"own": "H--", "coarse proof": "bug"}, coarse, "error"},
+		{"a lesser goal needs stalls", with(), script{"own": "HH-", "coarse proof": "HH-", "proof": "HH-"}, proved, "SAFE HH"},
+		{"data alone does not", with(), script{"own": "HH-", "coarse proof": "H--", "proof": notProved},
+			proved + ", coarse proof@2500000", "INCOMPLETE H? abstraction"},
+		{"only it gets more beside a violation", with(cell), script{"own": "HV-", "coarse proof": notProved, "proof": "H--"},
+			"own, coarse proof@150000, proof@100000", "UNSAFE HV, with 2"},
+		{"the user's limit replaces that", with(maxStates(700)), script{"own": "H--", "coarse proof": "H--"}, "own@700, coarse proof@700", "SAFE H"},
+		{"it is of the worst timing", with(timed, worstTiming), script{"own": "H--", "coarse proof": "H--", "worst/coarse proof": "H--"},
+			"own, worst/coarse proof@2500000", "SAFE H"},
+	})
+}
+
 func TestProofsWithDurations(t *testing.T) {
 	checkRules(t, []rule{
 		{"the proof is of the worst timing", with(givenDurations, worstTiming),

@@ -56,6 +56,8 @@ type Engine interface {
 	RunUnderFault(ctx context.Context, fault string, invariants []string, maxStates int64) (*checker.Result, error)
 	// Prove attempts a proof for any number of clients. Its result is SAFE or INCOMPLETE.
 	Prove(ctx context.Context, invariants []string, s Settings) (*checker.Result, error)
+	// ProveWithoutStalls is Prove on a coarser model. It returns nil if there is no such model.
+	ProveWithoutStalls(ctx context.Context, invariants []string, s Settings) (*checker.Result, error)
 	// Attribute records in a result which of the user's flags causes its violation, if one does. That
 	// takes small searches of the advice.
 	Attribute(context.Context, *checker.Result) error

@@ -163,7 +163,20 @@ func (f fake) RunUnderFault(_ context.Context, fault string, _ []string, maxStat
 }
 
 func (f fake) Prove(_ context.Context, invariants []string, s verdict.Settings) (*checker.Result, error) {
-	res, err := f.play(f.below("proof"), s.MaxStates)
+	return f.playProof(f.below("proof"), invariants, s)
+}
+
+// ProveWithoutStalls finds stalls only in a model whose script has that proof.
+func (f fake) ProveWithoutStalls(_ context.Context, invariants []string, s verdict.Settings) (*checker.Result, error) {
+	name := f.below("coarse proof")
+	if f.script[name] == "" {
+		return nil, nil
+	}
+	return f.playProof(name, invariants, s)
+}
+
+func (f fake) playProof(name string, invariants []string, s verdict.Settings) (*checker.Result, error) {
+	res, err := f.play(name, s.MaxStates)
 	if res != nil {
 		isNoGoal := func(q checker.PropertyResult) bool { return !slices.Contains(invariants, q.Name) }
 		res.Properties = slices.DeleteFunc(res.Properties, isNoGoal)
