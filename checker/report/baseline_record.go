@@ -139,6 +139,14 @@ func (o outcome) String() string {
 	return strings.ToUpper(o.verdict) + " (" + detail + ")"
 }
 
+// plainHarm returns the violated property of an UNSAFE that is not vacuous, or "".
+func (o outcome) plainHarm() string {
+	if o.vacuous {
+		return ""
+	}
+	return o.harm
+}
+
 // parseOutcome reverses [outcome.String]. The check of a suite has a verdict, but no cell.
 func parseOutcome(verdict, cell string) outcome {
 	word, detail, _ := strings.Cut(cell, " (")

@@ -264,12 +264,14 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 	})
 
 	for _, was := range sortedByName(gone) {
+		removal := changedCell("", was.Cell, noCell)
+		removal.Cell.WasHarm = was.decode(nil).outcome.plainHarm()
 		c.Checks = append(c.Checks, Compared{
 			Name:        was.Name,
 			Cell:        was.id(),
 			At:          Place{File: c.Baseline},
 			Skipped:     "only the baseline has this cell",
-			Differences: []Difference{changedCell("", was.Cell, noCell)},
+			Differences: []Difference{removal},
 		})
 	}
 }
@@ -299,20 +301,21 @@ func (s *Stored) compareCell(check *Compared, j *Judgement) {
 	}
 
 	diff := diffRecords(was, now)
-	text := now.outcome.String()
+	change := CellChange{WasHarm: was.outcome.plainHarm(), NowHarm: now.outcome.plainHarm(), SameOutcome: was.outcome == now.outcome}
 	if s.Cell.withoutOldMarks(was.outcome, check) == now.outcome {
-		clause := diff.clause()
-		if clause == "" && s.Cell.Broken != "" { // another unnamed property has taken its place
-			clause = " and no longer upholds " + s.Cell.Broken
+		change.Clause = diff.clause()
+		if change.Clause == "" && s.Cell.Broken != "" { // another unnamed property has taken its place
+			change.Clause = " and no longer upholds " + s.Cell.Broken
 		}
-		if clause == "" {
+		if change.Clause == "" {
 			return
 		}
-		text += clause
 	}
 	// The counterexample of a new violation explains the change, and that of an old one does not.
 	blamed := cmp.Or(s.Cell.Broken, diff.newViolation(checked), s.Cell.Property)
-	j.Changes = []Difference{changedCell(blamed, s.Check.Cell, text)}
+	difference := changedCell(blamed, s.Check.Cell, now.outcome.String()+change.Clause)
+	difference.Cell = change
+	j.Changes = []Difference{difference}
 }
 
 // withoutOldMarks removes the marks from a stored outcome that only an older release would give to this cell.

@@ -118,6 +118,18 @@ type Difference struct {
 	At Place
 	// With holds further flags, if the difference is that of [Compared.ThirdClient].
 	With string
+	// Cell has the parts of Want and Got, if both are outcomes of a table's cell.
+	Cell CellChange
+}
+
+// A CellChange says how the outcome of a cell differs from its baseline.
+type CellChange struct {
+	// WasHarm and NowHarm are the violated properties, for an outcome that is a plain UNSAFE.
+	WasHarm, NowHarm string
+	// Clause follows the new outcome, and says what else has changed. It begins with a space, or is empty.
+	Clause string
+	// SameOutcome says that only Clause has changed.
+	SameOutcome bool
 }
 
 // String describes the difference in one line.
