@@ -210,6 +210,8 @@ type Why struct {
 	// Clients names those that can never end their wait or job, or the one whose step has failed.
 	// It is known only in a model with the library's observer.
 	Clients []string `json:",omitempty"`
+	// Starved is the client that never gets the lock in the loop of a trace, if that is the missed goal.
+	Starved string `json:",omitempty"`
 }
 
 // conclude draws the verdict: unsafe before incomplete before safe.

@@ -180,7 +180,7 @@ func defined(v naive.Var) *string {
 }
 
 func newWhy(n naive.Why) Why {
-	why := Why{Expr: n.Expr, FalseConjunct: n.FalseConjunct, Failure: n.Failure}
+	why := Why{Expr: n.Expr, FalseConjunct: n.FalseConjunct, Failure: n.Failure, Starved: n.Starved}
 	for _, v := range n.Values {
 		why.Values = append(why.Values, Change{Path: v.Path, To: defined(v), Type: v.Type})
 	}

@@ -158,3 +158,18 @@ func TestQueueIsDrawn(t *testing.T) {
 	r.Queue = "entry"
 	wantAll(t, render(t, "svg", r, TextOptions{}), "queue A:1 B:2")
 }
+
+func TestDetailsNameAFirstFindingThatTheVerdictDidNot(t *testing.T) {
+	early, complete := unsafe(), unsafe()
+	complete.FurtherFlaws = []report.Flaw{{Report: unsafe()}}
+	for _, opt := range []TextOptions{{}, {AdviceFirst: true}} {
+		var b strings.Builder
+		if err := errors.Join(TextVerdict(&b, early, opt), TextDetails(&b, complete, opt)); err != nil {
+			t.Fatal(err)
+		}
+		before, _, hasSecond := strings.Cut(b.String(), "\nFinding 2:")
+		if !hasSecond || strings.Count(before, "Finding 1") != 1 || strings.Count(before, "[VIOLATION]") != 1 {
+			t.Errorf("with %+v:\n%s", opt, &b)
+		}
+	}
+}

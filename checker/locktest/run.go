@@ -35,6 +35,7 @@ func runTable(ctx context.Context, req matrix.Request, baselineFile string) (*Ta
 	}
 	for i := range table.Rows {
 		table.Rows[i].ReadingFlags = ""
+		table.Rows[i].ReadingFlagsFence = false
 	}
 
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {

@@ -41,7 +41,8 @@ func (run *Run) CheckLasso(stem int, trigger, goal *murphi.Rule) (Why, error) {
 		}
 		for i := len(run.path) - 1; i >= 0 && !holds(goal, i); i-- {
 			if i <= stem && holds(trigger, i) {
-				return Why{Expr: run.blamer(goal, args).text(goal.Expr)}, nil
+				b := run.blamer(goal, args)
+				return Why{Expr: b.text(goal.Expr), Starved: b.awaitedHolder(goal.Expr)}, nil
 			}
 		}
 	}
@@ -99,4 +100,17 @@ func (m *machine) action(step Step) string {
 		}
 	}
 	return name
+}
+
+// awaitedHolder returns the client c of a goal whose first operand is believes(c), or "".
+func (b *blamer) awaitedHolder(goal murphi.Expr) string {
+	switch e := goal.(type) {
+	case *murphi.Binary:
+		return b.awaitedHolder(e.X)
+	case *murphi.Call:
+		if e.Name == "believes" && len(e.Args) == 1 {
+			return b.text(e.Args[0])
+		}
+	}
+	return ""
 }

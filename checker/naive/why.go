@@ -13,6 +13,7 @@ type Why struct {
 	FalseConjunct string // the part to blame, likewise
 	Values        []Var  // the variables that this part reads
 	Failure       *murphi.Failure
+	Starved       string // the client c of a goal that begins with believes(c)
 }
 
 // Why says why a top-level property is false in the last state: for the first

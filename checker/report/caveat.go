@@ -15,6 +15,8 @@ type Caveat struct {
 	Brief string `json:"-"`
 	// Condition is what an assumption requires, as a clause that can follow "if".
 	Condition string `json:"-"`
+	// More holds the sentences that follow a Condition.
+	More string `json:"-"`
 	// Advice is the end of Text, if that says what would lift the caveat.
 	Advice string `json:"-"`
 	// Problem is the part of Text before Advice.
@@ -45,7 +47,7 @@ const (
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.
 func Assumption(kind CaveatKind, condition, more string) Caveat {
-	c := Caveat{Kind: kind, Text: "SAFE assumes that " + condition + ".", Brief: condition, Condition: condition}
+	c := Caveat{Kind: kind, Text: "SAFE assumes that " + condition + ".", Brief: condition, Condition: condition, More: more}
 	if more != "" {
 		c.Text += " " + more
 		c.Brief += ". " + more

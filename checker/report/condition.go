@@ -44,13 +44,8 @@ func (k CaveatKind) IsCondition() bool {
 
 // AsCondition returns a caveat whose kind [CaveatKind.IsCondition] as a condition.
 func (c Caveat) AsCondition() Condition {
-	brief := cmp.Or(c.Brief, c.Text)
-	condition := Condition{Kind: c.Kind, Sentences: c.Text, IsClause: c.Condition != ""}
-	condition.Text = strings.TrimSuffix(cmp.Or(c.Condition, c.Problem, brief), ".")
-	if advice, hasAdvice := strings.CutPrefix(brief, condition.Text+". "); hasAdvice {
-		condition.Advice = advice
-	}
-	return condition
+	text := strings.TrimSuffix(cmp.Or(c.Condition, c.Brief, c.Text), ".")
+	return Condition{Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text, IsClause: c.Condition != ""}
 }
 
 // Restates reports whether a caveat only repeats the restriction in a list.

@@ -322,3 +322,17 @@ func decisionOf(res *checker.Result, property string) checker.Decision {
 	}
 	return checker.Undecided
 }
+
+// UndecidedDataLoss returns the undecided properties about lost data, or nil if one is violated already.
+func UndecidedDataLoss(res *checker.Result) (undecided []string) {
+	for _, q := range res.Properties {
+		switch {
+		case !words.LosesData(q.Name):
+		case q.Decision == checker.Violated:
+			return nil
+		case q.Decision == checker.Undecided:
+			undecided = append(undecided, q.Name)
+		}
+	}
+	return undecided
+}

@@ -145,6 +145,8 @@ type Fix struct {
 	Params map[string]string
 	// Fencing says that Flags begin with --fencing.
 	Fencing bool
+	// OnlyFencing says that Flags have nothing else.
+	OnlyFencing bool
 	// FencesWrites says that the repair is what --fencing does, even if Flags name its guard instead.
 	FencesWrites bool
 	// FencesRead says, beside FencesWrites, that the job reads and that Command fences the read too.

@@ -76,6 +76,8 @@ type MatrixRow struct {
 	Workload, Writes string
 	// ReadingFlags select a job that reads first, if the model offers one and the table has another.
 	ReadingFlags string
+	// ReadingFlagsFence says that those flags also fence the read.
+	ReadingFlagsFence bool
 
 	// Lease and JobTime are set in a timed table, where the protocols' defaults differ. They are
 	// durations, or "none" for a lock without a lease and "any" for a job without a bound.

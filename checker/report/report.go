@@ -37,6 +37,8 @@ type Report struct {
 	// the variable that has the role "phase", if any. Both include conventional names.
 	Roles map[string][]int
 	Phase string
+	// NameRejection lists the rules whose own sentence says so if storage rejects a write.
+	NameRejection []int
 	// Highlights mark the steps that set the checked variant of a library lock apart.
 	Highlights []Highlight
 	// Clients is the number of clients that were checked, or 0 if it is unknown or any.

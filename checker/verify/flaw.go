@@ -55,7 +55,7 @@ func (b adviceBuilder) addSecondFlaw(ctx context.Context, small *Plan, repairs *
 	if other == nil {
 		return nil
 	}
-	shown := advice.Showing(r, other, runner{p}.CommandWith(nil, other.Name))
+	shown := r.Showing(*other, runner{p}.CommandWith(nil, other.Name))
 	return b.addFlaw(ctx, p, shown, nil)
 }
 
@@ -173,7 +173,7 @@ func (b adviceBuilder) addFlawWith(ctx context.Context, base *Plan, fix *report.
 	if other.Name != run.Violation().Name {
 		selected = []string{other.Name}
 	}
-	shown := advice.Showing(run, other, repair.CommandFor(base.subject(), fix, selected...))
+	shown := run.Showing(*other, repair.CommandFor(base.subject(), fix, selected...))
 	if run.Result.PlainTypes != nil && r.Result.PlainTypes == nil {
 		shown.Notes = []string{plainNote(run.Result)}
 	}

@@ -46,7 +46,7 @@ func (c goCheck) addSecondFlaw(ctx context.Context, sys *gosystem.System, r *rep
 	if other == nil {
 		return nil
 	}
-	shown := advice.Showing(r, other, "")
+	shown := r.Showing(*other, "")
 	r.FurtherFlaws = []report.Flaw{flawOf(shown, nil)}
 	return c.addCause(ctx, shown)
 }

@@ -65,6 +65,7 @@ func (p *Plan) declareJobTime() *syntax.DurationAnn {
 		Name:    "JOB_TIME",
 		Default: syntax.ParseBound("0s"),
 		Help:    "longest time from acquiring the lock to the last write",
+		Meaning: "the longest time from acquiring the lock to the last write",
 	}
 	p.Model.Head.Durations = append(slices.Clip(p.Model.Head.Durations), job)
 	return job

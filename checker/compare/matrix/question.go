@@ -232,8 +232,8 @@ func (r *row) describeJob(plan *verify.Plan) {
 	}
 	r.ReadingFlags = "--workload rmw"
 
-	fencesOnlyWrites := plan.Settings.Params["reads"] == "plain" && plan.Fenced()
-	if fencesOnlyWrites {
+	r.ReadingFlagsFence = plan.Settings.Params["reads"] == "plain" && plan.Fenced()
+	if r.ReadingFlagsFence {
 		r.ReadingFlags += " --reads fenced"
 	}
 }

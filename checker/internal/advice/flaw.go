@@ -5,7 +5,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/property"
-	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )
 
@@ -45,27 +44,4 @@ func isSameHarm(a, b *checker.PropertyResult) bool {
 
 func isStuck(q *checker.PropertyResult) bool {
 	return q.Kind == property.Liveness || q.Kind == property.Deadlock || q.Kind == checker.KindLeadsTo
-}
-
-// Showing returns a copy of a report whose only violation is q, without what describes another run.
-// command is that of a check that shows q.
-func Showing(r *report.Report, q *checker.PropertyResult, command string) *report.Report {
-	shown := *r
-	shown.Command = command
-	shown.Result = new(*r.Result)
-	shown.Result.Properties = []checker.PropertyResult{*q}
-
-	if r.Faultless.Property != q.Name || !HasFault(q.Trace) {
-		shown.Faultless = report.Claim{}
-	}
-	shown.FaultlessRun = nil
-	shown.FaultlessUndecided = false
-	shown.NeededFaults = nil
-	shown.FewerFaults = report.Claim{}
-	shown.Exposure = nil
-	shown.Downtime = nil
-	shown.Notes = nil
-	shown.AllShortest, shown.Next = false, 0
-	shown.Result.Properties[0].Shortest = nil
-	return &shown
 }

@@ -20,7 +20,7 @@ const singleFaultStates, singleFaultZones = 2_000_000, 100_000
 // withSingleFaults returns own with the data loss that one of the check's faults shows, if any.
 // maxStates is the limit of the search that gave own.
 func (c *Check) withSingleFaults(ctx context.Context, own *checker.Result, maxStates int64) (*checker.Result, error) {
-	undecided := undecidedDataLoss(own)
+	undecided := report.UndecidedDataLoss(own)
 	if undecided == nil || !c.triesSingleFaults(own) {
 		return own, nil
 	}
@@ -51,20 +51,6 @@ func (c *Check) withSingleFaults(ctx context.Context, own *checker.Result, maxSt
 		}
 	}
 	return own, nil
-}
-
-// undecidedDataLoss returns the undecided properties about lost data, or nil if one is violated already.
-func undecidedDataLoss(res *checker.Result) (undecided []string) {
-	for _, q := range res.Properties {
-		switch {
-		case !words.LosesData(q.Name):
-		case q.Decision == checker.Violated:
-			return nil
-		case q.Decision == checker.Undecided:
-			undecided = append(undecided, q.Name)
-		}
-	}
-	return undecided
 }
 
 // triesSingleFaults reports whether a search stopped at a size, so that one with fewer faults may get

@@ -2,6 +2,7 @@ package syntax
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -115,6 +116,7 @@ func (s *annScanner) say(t *annTarget, off int) {
 	flush()
 	tpl.Span = s.spanFrom(off)
 	t.rule.Ann.Say = tpl
+	tpl.NamesRejection = slices.ContainsFunc(tpl.Pieces, func(piece TemplatePiece) bool { return wordRejects.MatchString(piece.Text) })
 }
 
 // piece parses the expression between the braces at off and end.
@@ -165,3 +167,5 @@ func (s *annScanner) callChoice(off, end int) TemplatePiece {
 	choice := &CallChoice{Procedure: parts[1], Then: parts[2], Else: parts[3]}
 	return TemplatePiece{Text: choice.Then + " or " + choice.Else, Choice: choice}
 }
+
+var wordRejects = regexp.MustCompile(`\brejects\b`)

@@ -38,7 +38,7 @@ const B: 1;
 		DefaultFaults: []string{"pause", "renewal-stops"},
 		Includes:      []*IncludeAnn{{Path: "part/a.murphi"}, {Path: "part/b.murphi"}, {Path: "part/c.murphi"}},
 		Variants:      []*VariantAnn{{Name: "fenced", Title: "fenced", Params: []ParamValue{{"guard", "reject-lower"}, {"clients", "3"}}}},
-		Durations:     []*DurationAnn{{Name: "MAX_PAUSE", Default: leaf("1h30m"), Help: "longest pause"}, {Name: "RENEW", Default: &Bound{Op: Div, X: leaf("TTL"), Y: leaf("3")}, Help: "renewal"}},
+		Durations:     []*DurationAnn{{Name: "MAX_PAUSE", Default: leaf("1h30m"), Help: "longest pause", Meaning: "the longest pause"}, {Name: "RENEW", Default: &Bound{Op: Div, X: leaf("TTL"), Y: leaf("3")}, Help: "renewal", Meaning: "the renewal"}},
 		Requires: []*RequiresAnn{
 			{X: leaf("RENEW"), Op: Lt, Y: &Bound{Op: Sub, X: leaf("TTL"), Y: leaf("1s")}, Why: "renew first"},
 			{X: leaf("TTL"), Op: Ge, Y: leaf("0"), Why: "y"},

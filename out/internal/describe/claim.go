@@ -98,7 +98,7 @@ func Circumstances(r *report.Report) []string {
 func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	first := &r.Result.Properties[0]
 	w, mayLoseData := wording(r, first.Name), words.LosesData(first.Name) && first.Decision == checker.Undecided
-	undecided := undecidedData(r)
+	undecided := report.UndecidedDataLoss(r.Result)
 	switch {
 	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData && !r.GoModel || onlyAvailability(r):
 		return ""
@@ -142,20 +142,6 @@ func stillHolds(r *report.Report, property words.Property) string {
 		}
 	}
 	return opening + ", " + property.Holds + " " + scope + "."
-}
-
-// undecidedData returns the undecided properties about lost data, or nil if one is violated.
-func undecidedData(r *report.Report) (undecided []string) {
-	for _, q := range r.Result.Properties {
-		switch {
-		case !words.LosesData(q.Name):
-		case q.Decision == checker.Violated:
-			return nil
-		case q.Decision == checker.Undecided:
-			undecided = append(undecided, q.Name)
-		}
-	}
-	return undecided
 }
 
 // notDecided says that some properties are undecided, and how to decide only those. Deciding all

@@ -44,7 +44,7 @@ func Lead(r *report.Report) []string {
 }
 
 func repairName(flaw report.Flaw) string {
-	if flaw.Repair.Flags == "--fencing" {
+	if flaw.Repair.OnlyFencing {
 		return "fencing"
 	}
 	return flaw.Repair.Flags
@@ -64,7 +64,7 @@ func FlawHarm(flaw report.Flaw) string {
 
 // FlawSentences returns what is said between the heading of a further finding and its steps.
 func FlawSentences(flaw report.Flaw) []string {
-	r := WithFaultlessRun(flaw.Report)
+	r := flaw.Report.WithFaultlessRun()
 	size := ""
 	if flaw.Size != "" {
 		size = "It was searched only with " + flaw.Size + "."
@@ -76,7 +76,7 @@ func FlawSentences(flaw report.Flaw) []string {
 
 // FlawFacts returns what follows the steps of a further finding: its fix, and the command that draws it.
 func FlawFacts(flaw report.Flaw) Facts {
-	r := WithFaultlessRun(flaw.Report)
+	r := flaw.Report.WithFaultlessRun()
 	var facts Facts
 	switch e := r.Exposure; {
 	case e == nil:
@@ -115,31 +115,4 @@ func unrepairedFlaw(r *report.Report) string {
 		return "This does not repair finding 2, so Verify still fails."
 	}
 	return "This does not repair finding 2."
-}
-
-// WithFaultlessRun returns r with its run that needs no fault, if it has one, since the reader would
-// blame the fault of the shortest. A fix holds under all the check's faults, so it repairs that run too.
-func WithFaultlessRun(r *report.Report) *report.Report {
-	run := r.FaultlessRun
-	if run == nil {
-		return r
-	}
-	shown := *r
-	shown.Result = new(*r.Result)
-	shown.Result.Properties = slices.Clone(r.Result.Properties)
-	violation := shown.Violation()
-	violation.Trace = run.Violation().Trace
-	violation.Depth = run.Violation().Depth
-	violation.FoundWith = ""
-
-	// These describe the run.
-	shown.Faultless = report.Claim{}
-	shown.Command = run.Command
-	shown.Pace, shown.Timers = run.Pace, run.Timers
-	onlyForShortest := func(note string) bool { return !slices.Contains(run.Notes, note) }
-	shown.Notes = slices.DeleteFunc(slices.Clone(r.Notes), onlyForShortest)
-	shown.Downtime = nil
-	doubtsFault := func(c report.Caveat) bool { return c.Kind == report.CaveatApproximate && !c.IsWarning() }
-	shown.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), doubtsFault)
-	return &shown
 }

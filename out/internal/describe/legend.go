@@ -3,7 +3,6 @@ package describe
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -38,13 +37,13 @@ func (t *Table) legend() (terms []Term) {
 			case c == nil || c.Verdict != words.Unsafe:
 				used[t.Word(gridRow, c)] = true
 			case Lesser(c) || HarmOpen(c):
-				lesser = withMeaning(lesser, lesserTerm(row, c))
+				lesser = appendNew(lesser, lesserTerm(row, c))
 			default:
-				severe = withMeaning(severe, Term{"UNSAFE", rowWording(row, cmp.Or(c.Harm, c.Property)).Fails})
+				severe = appendNew(severe, Term{"UNSAFE", rowWording(row, cmp.Or(c.Harm, c.Property)).Fails})
 			}
 		}
 	}
-	terms = slices.Concat(severe, lesser, filter(fixedTerms, func(term Term) bool { return used[term.Word] }))
+	terms = slices.Concat(joinMeanings(severe), joinMeanings(lesser), filter(fixedTerms, func(term Term) bool { return used[term.Word] }))
 	for i := range terms {
 		terms[i].Meaning = prose.OneLine(terms[i].Meaning)
 	}
@@ -64,15 +63,14 @@ func lesserTerm(row *report.MatrixRow, c *report.MatrixCell) Term {
 	return Term{harmLabel(c), "unsafe: " + harm + ", but " + cmp.Or(worst.Holds, row.Worst+" holds")}
 }
 
-// withMeaning adds a term to a legend. Several meanings of one word become alternatives.
-func withMeaning(terms []Term, added Term) []Term {
-	const separator = "; or "
-	i := slices.IndexFunc(terms, func(term Term) bool { return term.Word == added.Word })
-	if i < 0 {
-		return append(terms, added)
-	}
-	if !slices.Contains(strings.Split(terms[i].Meaning, separator), added.Meaning) {
-		terms[i].Meaning += separator + added.Meaning
+// joinMeanings returns one term for each word, whose meanings become alternatives.
+func joinMeanings(all []Term) (terms []Term) {
+	for _, added := range all {
+		if i := slices.IndexFunc(terms, func(term Term) bool { return term.Word == added.Word }); i >= 0 {
+			terms[i].Meaning += "; or " + added.Meaning
+		} else {
+			terms = append(terms, added)
+		}
 	}
 	return terms
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // appendNew appends each of texts that the list does not contain yet.
-func appendNew(list []string, texts ...string) []string {
+func appendNew[T comparable](list []T, texts ...T) []T {
 	for _, text := range texts {
 		if !slices.Contains(list, text) {
 			list = append(list, text)

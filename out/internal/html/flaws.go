@@ -33,7 +33,7 @@ type FlawStep struct {
 func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
 	all := []Flaw{}
 	for i, found := range r.FurtherFlaws {
-		shown := describe.WithFaultlessRun(found.Report)
+		shown := found.Report.WithFaultlessRun()
 		facts := describe.FlawFacts(found)
 		flaw := Flaw{
 			Name:      strings.ToLower(describe.FlawName(i + 1)),

@@ -135,7 +135,7 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 // jsonFlawOf converts a finding. The trace of the first is among the result's properties already.
 func jsonFlawOf(flaw report.Flaw, withTrace bool) jsonFlaw {
 	if withTrace { // a further finding has no other place for its run without a fault
-		flaw.Report = describe.WithFaultlessRun(flaw.Report)
+		flaw.Report = flaw.Report.WithFaultlessRun()
 		flaw.Claim.Command = flaw.Report.Command
 	}
 	j := jsonFlaw{Property: flaw.Claim.Property, Text: describe.FlawHarm(flaw), Command: flaw.Claim.Command, Needs: flaw.Report.NeededFaults}

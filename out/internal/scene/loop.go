@@ -3,7 +3,6 @@ package scene
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 )
@@ -33,14 +32,12 @@ func idleStarver(t *checker.Trace) string {
 	if *t.Loop < 0 || *t.Loop == len(t.Steps) {
 		return ""
 	}
-	for _, client := range BeliefOf(t).Clients {
-		isClient := func(a checker.Arg) bool { return a.Value == client }
-		concerns := func(s checker.Step) bool { return slices.ContainsFunc(s.Args, isClient) }
-		if strings.HasPrefix(t.Why.Expr, "believes("+client+")") && !slices.ContainsFunc(t.Steps[*t.Loop:], concerns) {
-			return client
-		}
+	isStarved := func(a checker.Arg) bool { return a.Value == t.Why.Starved }
+	concernsStarved := func(s checker.Step) bool { return slices.ContainsFunc(s.Args, isStarved) }
+	if slices.ContainsFunc(t.Steps[*t.Loop:], concernsStarved) {
+		return ""
 	}
-	return ""
+	return t.Why.Starved
 }
 
 func repetition(t *checker.Trace) string {

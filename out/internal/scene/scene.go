@@ -154,7 +154,7 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 // markSteps copies to the steps what a report knows of their rules.
 func (s *Scene) markSteps(r *report.Report) {
 	for i, instance := range s.Trace.Instances {
-		s.Steps[i].rejects = slices.Contains(r.Roles["reject"], instance.Rule) || strings.Contains(s.Trace.Steps[i].Say, " rejects ")
+		s.Steps[i].rejects = slices.Contains(r.Roles["reject"], instance.Rule) || slices.Contains(r.NameRejection, instance.Rule)
 	}
 	for _, highlight := range r.Highlights {
 		for i, instance := range slices.Backward(s.Trace.Instances) {

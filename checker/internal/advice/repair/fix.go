@@ -247,5 +247,6 @@ func (s *Search) describeFencing(fix *report.Fix, t *trial) {
 	others := maps.Clone(t.params)
 	delete(others, guard)
 	fix.Fencing = true
+	fix.OnlyFencing = len(others) == 0
 	fix.Flags = strings.TrimSpace("--fencing " + phrase.Flags(others))
 }

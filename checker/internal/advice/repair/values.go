@@ -2,7 +2,6 @@ package repair
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"lockcheck/checker/internal/advice/relevance"
@@ -47,13 +46,8 @@ func describeValue(d murphi.DurationSetting) string {
 		}
 	}
 
-	meaning, _, _ := strings.Cut(d.Ann.Help, ";")
-	switch first, _, _ := strings.Cut(meaning, " "); first {
-	case "":
+	if d.Ann.Meaning == "" {
 		return "--" + d.Flag + " " + value
-	case "how", "the", "a", "an":
-	default:
-		meaning = "the " + meaning
 	}
-	return value + " for " + meaning + " (--" + d.Flag + ")"
+	return value + " for " + d.Ann.Meaning + " (--" + d.Flag + ")"
 }
