@@ -322,7 +322,7 @@ func TestStalledStatesAreAnalysedOnlyIfTheOthersFail(t *testing.T) {
 	}
 }
 
-func TestInterruptionWithoutStallsDecidesNothing(t *testing.T) {
+func TestInterruptionInUnstalledStatesDecidesNothing(t *testing.T) {
 	p := load(t, pausing+"liveness x = 0;", 0)
 	for cutAt := 1; ; cutAt++ {
 		ctx, cancel := context.WithCancel(t.Context())

@@ -12,9 +12,9 @@ type recovering interface {
 	StallTest() func(state []uint64) bool
 }
 
-// holdsWithoutStalls analyses only the states in which nobody is stalled, and the steps between them. If
+// holdsInUnstalledStates analyses only the states in which nobody is stalled, and the steps between them. If
 // those reach every goal, so do all states. Otherwise nothing is known, and l must be discarded.
-func (l *Analysis) holdsWithoutStalls() (bool, error) {
+func (l *Analysis) holdsInUnstalledStates() (bool, error) {
 	if system, ok := l.System.(recovering); ok {
 		l.isStalled = system.StallTest()
 	}
