@@ -8,8 +8,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/suite"
-	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
@@ -117,6 +117,6 @@ func (t *Table) noteSafeGoals() {
 		return r != nil && r.Result.Verdict == checker.Safe && slices.ContainsFunc(r.Result.Properties, isGoal)
 	}
 	if slices.ContainsFunc(t.rows, func(r *row) bool { return r.GoModel && slices.ContainsFunc(r.cells, hasSafeGoal) }) {
-		t.Notes = append(t.Notes, gosystem.NoteOnSafeGoal(t.req.Fair))
+		t.Notes = append(t.Notes, words.NoteOnSafeGoal(t.req.Fair))
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/exposure"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
@@ -74,7 +73,7 @@ func (g *generalization) confirmSafeLiveness(ctx context.Context) error {
 	if isUngatedCell || extra > g.check.Clients.Most || g.known().Result.Verdict != checker.Safe {
 		return nil
 	}
-	s.MaxStates = exposure.ExtraClientStates
+	s.MaxStates = probe.ExtraClientStates
 	return g.searchLivenessWith(ctx, extra, s, report.BestEffort)
 }
 

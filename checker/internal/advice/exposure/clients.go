@@ -13,10 +13,6 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// ExtraClientStates bounds the search with one more client. A whole search has some twenty times
-// the states of the verdict, but the known races of three clients take a short run.
-const ExtraClientStates = 25_000
-
 // WithExtraClient returns the most severe harm that a short search finds in a SAFE check with one
 // more client, or nil. The effect has no Kind.
 func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEffect, error) {
@@ -50,9 +46,9 @@ func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEff
 
 func extraClientLimit(check subject.Check) int64 {
 	if check.Asked.Timed {
-		return ExtraClientStates / probe.ZoneCost
+		return probe.ExtraClientStates / probe.ZoneCost
 	}
-	return ExtraClientStates
+	return probe.ExtraClientStates
 }
 
 // MayNeedExtraClient reports whether a harm may need more clients than the check has. In a queue, a

@@ -96,7 +96,7 @@ func (s *lossSearch) suspicion(ctx context.Context, three subject.Change) (fault
 	two.Params = nil
 	loses := func(change subject.Change, faults []murphi.FaultBudget) bool {
 		change.Faults = listed(faults)
-		loss, _ := s.run(ctx, change, ExtraClientStates)
+		loss, _ := s.run(ctx, change, probe.ExtraClientStates)
 		return loss != nil
 	}
 

@@ -15,6 +15,10 @@ const (
 	searchCost          = 2_000
 )
 
+// ExtraClientStates bounds the search with one more client. A whole search has some twenty times
+// the states of the verdict, but the known races of three clients take a short run.
+const ExtraClientStates = 25_000
+
 // Work returns what a search has cost.
 func Work(res *checker.Result) int64 { return searchCost + max(res.States, ZoneCost*res.Zones) }
 

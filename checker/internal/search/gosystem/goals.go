@@ -9,17 +9,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 )
-
-// NoteOnSafeGoal qualifies a SAFE of a model that has a Recoverable goal.
-func NoteOnSafeGoal(fair bool) string {
-	const note = "A goal may rely on any step without m.Optional(), even a timeout."
-	if fair {
-		return note
-	}
-	return note + " To find a livelock too, add verify.Fair()."
-}
 
 // HasGoal reports whether a Recoverable is among the selected properties.
 func (s *System) HasGoal() bool {
@@ -29,7 +21,7 @@ func (s *System) HasGoal() bool {
 // NoteOnGoals returns what the reader of a result must know about its Recoverable goals, or "".
 func (s *System) NoteOnGoals(r *report.Report) string {
 	if r.Result.Verdict == checker.Safe && s.HasGoal() {
-		return NoteOnSafeGoal(s.config.Fair)
+		return words.NoteOnSafeGoal(s.config.Fair)
 	}
 
 	shown := r.Violation()
