@@ -7,15 +7,15 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/exposure"
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/repair"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/advice"
+	"lockcheck/checker/verify/internal/advice/exposure"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
 )
 
 // The budget of all advice, in the unit of [probe.Work]. It is granted in stages, so that a large

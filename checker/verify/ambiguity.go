@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/model/murphi"
 )
 

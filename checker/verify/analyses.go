@@ -6,14 +6,14 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/exposure"
-	"lockcheck/checker/internal/advice/pacing"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/relevance"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice"
+	"lockcheck/checker/verify/internal/advice/exposure"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/caveat/pacing"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/subject/relevance"
 )
 
 // ReadingJob finds out whether a job that reads and then writes can lose an update after a long

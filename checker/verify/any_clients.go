@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/proof"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/model/murphi"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/internal/subject/probe"
 )
 
 // jamming returns a model that gets stuck with so many clients. Its invariant can be proved.

@@ -10,13 +10,13 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/proof"
-	"lockcheck/checker/internal/advice/repair"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/verdict"
+	"lockcheck/checker/verify/internal/verdict/proof"
 )
 
 // describeAnyClients returns the report of a request with AnyClients, which has the caveats of its exact search.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )

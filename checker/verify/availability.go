@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/availability"
-	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/caveat"
 )
 
 // Outage requires that the holder keeps the lock through an outage of the store of length d.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/availability"
 	"lockcheck/model/effort"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advicetest"
 	"lockcheck/model/effort"
 )
 

@@ -3,8 +3,8 @@ package verify
 import (
 	"context"
 
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // Check searches the state space and returns the verdict, with a shortest

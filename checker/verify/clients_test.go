@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/search/grammar"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/model/effort"
 )
 

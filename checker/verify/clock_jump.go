@@ -5,9 +5,9 @@ import (
 	"math/big"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/model/murphi"
 )
 

@@ -5,8 +5,8 @@ import (
 	"errors"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // CheckOn is [Plan.Check] with the search distributed over a cluster, whose

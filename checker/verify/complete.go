@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/repair"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
 )
 
 // Details selects the parts of a report that only some formats show.

@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/config/options"
+	"lockcheck/checker/verify/internal/subject"
 )
 
 // configAlternatives are the other values that a program may get instead of those that were read

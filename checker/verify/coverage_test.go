@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )

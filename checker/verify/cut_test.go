@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // The quick timed search cannot finish this model, but one without its fault can.

@@ -10,11 +10,11 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

@@ -1,7 +1,7 @@
 package verify
 
 import (
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"

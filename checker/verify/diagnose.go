@@ -3,8 +3,8 @@ package verify
 import (
 	"context"
 
-	"lockcheck/checker/internal/advice/diagnose"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/diagnose"
 )
 
 // Checked is a check that reads config files and should be SAFE.

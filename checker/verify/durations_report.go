@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // This file says what the durations did to a result. Nothing here changes a verdict.

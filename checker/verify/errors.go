@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 )
 

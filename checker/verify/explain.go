@@ -5,13 +5,13 @@ import (
 	"context"
 	"slices"
 
-	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/exposure"
-	"lockcheck/checker/internal/advice/repair"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice"
+	"lockcheck/checker/verify/internal/advice/exposure"
+	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // Explain checks a plan, finds the minimal sets of faults that make it

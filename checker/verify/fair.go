@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 )
 

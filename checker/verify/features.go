@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/relevance"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -7,17 +7,17 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/advice/exposure"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/repair"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/advice"
+	"lockcheck/checker/verify/internal/advice/exposure"
+	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // Nearly every unfenced lock has the textbook race, which hides the bug that its user came for. This

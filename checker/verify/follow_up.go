@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
 )
 
 // addFollowUps sets the commands that decide what the advice of a report has left undecided.

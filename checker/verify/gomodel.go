@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/gosystem"
 	"lockcheck/model"
 	"lockcheck/model/gomodel"
 )

@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/advice"
+	"lockcheck/checker/verify/internal/gosystem"
+	"lockcheck/checker/verify/internal/subject/probe"
 )
 
 // The budget of each search for advice on a Go model. The depth has its own limit, because

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/internal/advice/relevance"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/advice"
 )
 
 // command repeats the request as the user made it. What has changed in p.Request since is

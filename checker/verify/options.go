@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/config/options"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 )
 

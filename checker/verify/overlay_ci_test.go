@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/proof"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/model"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"

@@ -12,9 +12,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/proof"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/pitfall"
+	"lockcheck/checker/verify/internal/caveat/pitfall"
 	"lockcheck/specs"
 )
 

@@ -7,11 +7,11 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/availability"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/proof"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict/proof"
 )
 
 // Prove decides the safety properties for any number of clients, as "lockcheck

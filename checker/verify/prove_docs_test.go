@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )

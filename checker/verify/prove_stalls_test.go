@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/model/vm"
 	"lockcheck/specs"

@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/availability"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/pacing"
-	"lockcheck/checker/internal/advice/proof"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/caveat/pacing"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/verdict/proof"
 	"lockcheck/specs"
 )
 

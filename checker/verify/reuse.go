@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 )
 

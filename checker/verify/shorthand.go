@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -10,7 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/crosscheck"
-	"lockcheck/checker/internal/verdict"
+	"lockcheck/checker/verify/internal/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

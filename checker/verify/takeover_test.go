@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"lockcheck/checker/internal/advice/availability"
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"

@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"testing/fstest"
 
-	"lockcheck/checker/internal/advice/relevance"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/textfile"

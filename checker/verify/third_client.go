@@ -3,8 +3,8 @@ package verify
 import (
 	"context"
 
-	"lockcheck/checker/internal/advice/exposure"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/exposure"
 )
 
 // LossWithThirdClient runs the short search with which a gate looks for lost data that needs three

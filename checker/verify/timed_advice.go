@@ -4,14 +4,14 @@ import (
 	"context"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/repair"
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/verdict"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/verdict"
 )
 
 // After an untimed UNSAFE, a user who gave durations wants to know whether those prevent it.

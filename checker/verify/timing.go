@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi/syntax"
 )
 

@@ -5,14 +5,14 @@ import (
 	"context"
 	"errors"
 
-	"lockcheck/checker/internal/advice/availability"
-	"lockcheck/checker/internal/advice/exposure"
-	"lockcheck/checker/internal/advice/limits"
-	"lockcheck/checker/internal/advice/probe"
-	"lockcheck/checker/internal/advice/recommend"
-	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/advice/exposure"
+	"lockcheck/checker/verify/internal/advice/limits"
+	"lockcheck/checker/verify/internal/advice/recommend"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
 )
 
 // Tolerances finds what the durations of a timed plan survive: the longest pause,

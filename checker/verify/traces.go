@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/availability"
-	"lockcheck/checker/internal/advice/caveat"
-	"lockcheck/checker/internal/advice/pacing"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/caveat/pacing"
 )
 
 // Simulate takes random walks through an untimed model. The verdict is UNSAFE or

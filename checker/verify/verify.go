@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
-	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/internal/version"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/version"
 )
 
 var (

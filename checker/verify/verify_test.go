@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/specs"
 )
 

@@ -1,0 +1,401 @@
+package availability
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+)
+
+// A requirement is a requested outage or failover time, such as --outage 10s. The model of the
+// product's renewal or waiting loop decides it.
+type requirement struct {
+	flag, value string // value is empty if the request does not give the flag
+	faults      string // to enable in the loop model
+	property    string // of the loop model; it holds if the requirement is met
+}
+
+// allRequirements returns both requirements, whether or not the request gives their flags.
+func allRequirements(r *request.Request) []requirement {
+	return []requirement{
+		{flag: "outage", value: r.Outage, faults: faultsOf(Kinds(r)...), property: keepsLock},
+		{flag: "max-failover", value: r.MaxFailover, faults: "crash", property: failsOver},
+	}
+}
+
+// requirements returns the requirements that a request gives.
+func requirements(r *request.Request) []requirement {
+	return slices.DeleteFunc(allRequirements(r), func(q requirement) bool { return q.value == "" })
+}
+
+// Decides reports whether a property is that of the request's --outage or --max-failover. A loop
+// model decides it, and not the lock's own model.
+func Decides(r *request.Request, property string) bool {
+	return slices.ContainsFunc(requirements(r), func(q requirement) bool { return q.property == property })
+}
+
+// FlagFor returns the flag, outage or max-failover, that makes a check decide a property, or "".
+func FlagFor(property string) string {
+	for _, q := range allRequirements(&request.Request{}) {
+		if q.property == property {
+			return q.flag
+		}
+	}
+	return ""
+}
+
+// Uses returns the flags and options that the loops of the check's requirements depend on. They must
+// not be reported as having no effect, even if the check of safety ignores them.
+func Uses(c *subject.Config) (flags []string) {
+	for _, q := range requirements(&c.Asked) {
+		s, _ := q.setup(c) // see Validate
+		flags = append(flags, s.uses...)
+	}
+	return flags
+}
+
+// Validate returns the first requirement that cannot be decided for a lock, and why.
+func Validate(c *subject.Config) (flag, value string, err error) {
+	if kind := c.Asked.OutageKind; kind != "" {
+		known := kind == "all" || slices.Contains(report.OutageKinds(), report.OutageKind(kind))
+		if !known {
+			return "outage-kind", kind, errors.New("--outage-kind: want fail, hang, silent, lost-response or all")
+		}
+		if c.Asked.Outage == "" {
+			return "outage-kind", kind, errors.New("--outage-kind needs the length of the outage, such as --outage 10s")
+		}
+	}
+
+	for _, q := range requirements(&c.Asked) {
+		if err := q.validate(c); err != nil {
+			return q.flag, q.value, fmt.Errorf("--%s: %w", q.flag, err)
+		}
+	}
+	return "", "", nil
+}
+
+// validate returns an error if the value is not a duration, or no model can decide it for the lock.
+func (q requirement) validate(c *subject.Config) error {
+	length, err := time.ParseDuration(q.value)
+	if err != nil || length < 0 || length > 24*time.Hour {
+		return errors.New("want a duration of at most 24h with its unit, such as 30s")
+	}
+
+	_, err = q.setup(c)
+	switch {
+	case errors.Is(err, errNeverRenews):
+		return fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)
+	case errors.Is(err, errNoLoops):
+		return fmt.Errorf("%w; the products with such a model are %s", err, covered)
+	}
+	return err
+}
+
+// setup returns the loop model that decides the requirement, configured with the lock's settings.
+func (q requirement) setup(c *subject.Config) (setup, error) {
+	if q.property == keepsLock {
+		product, err := ProductOf(c)
+		if err != nil {
+			return setup{}, err
+		}
+		return product.outage, nil
+	}
+
+	product, err := TakeoverOf(c)
+	if err != nil {
+		return setup{}, err
+	}
+	if !product.hasLoops() {
+		// The model has only the worst known wait, so it must not pass if another wait is unknown.
+		_, err = product.meets(durationOrZero(q.value))
+	}
+	return product.failover, err
+}
+
+// loop returns the check of a loop model against the required duration.
+func (q requirement) loop(c subject.Check, s setup) (subject.Check, error) {
+	params := subject.Merged(s.params, s.durations)
+	params[q.flag] = q.value
+
+	// The model allows a takeover that is less than 1ms late, so a fraction has to round down.
+	// A loop whose own figure is undecided has no stepped model, and must leave time for the step.
+	required := durationOrZero(q.value)
+	if allowed := max(0, required.Truncate(resolution)-s.setback); q.property == failsOver && allowed != required {
+		params[q.flag] = formatDuration(allowed)
+	}
+
+	faults := q.faults
+	if s.file == steppedModel {
+		faults += "," + subject.ClockJump
+	}
+	return c.With(subject.Change{Loop: s.file, Faults: faults, Durations: params})
+}
+
+// model is [requirement.setup] once the lock's figures are known.
+func (q requirement) model(c *subject.Config, figures *report.Availability) (setup, error) {
+	s, err := q.setup(c)
+	if err != nil || q.property != failsOver {
+		return s, err
+	}
+	return s.stepped(figures), nil
+}
+
+// LoopOf returns the check of the loop whose result a report of [Check] shows.
+func LoopOf(c subject.Check, r *report.Report) (subject.Check, bool) {
+	figures := &report.Availability{}
+	if len(r.Requirements) > 0 {
+		figures = cmp.Or(r.Requirements[0].Availability, figures)
+	}
+	for _, q := range requirements(&c.Asked) {
+		if s, err := q.model(c.Config, figures); err == nil && path.Base(s.file) == r.Model.File {
+			loop, err := q.loop(c, s)
+			return loop, err == nil
+		}
+	}
+	return c, false
+}
+
+// Check decides the requested outage and failover time. safety is the report about safety.
+// It returns the report with the worst verdict, to which it adds what the others decided.
+func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report.Report, error) {
+	figures, _, err := measure(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+
+	// `check k8s --outage 10s` does not ask about safety. That report then counts only if it has
+	// a violation, or if a limit ended a search that might have found one.
+	safetyIsIncidental := c.Implied && safety.Result.Verdict != checker.Unsafe
+	var reports []*report.Report
+	if !safetyIsIncidental || safety.Result.Limit != nil {
+		reports = append(reports, safety)
+	}
+
+	lock := c.Report(nil)
+	var decided []report.Requirement
+	var conditions report.CaveatList
+	for _, q := range requirements(&c.Asked) {
+		loop, assumes, err := q.check(ctx, c, figures)
+		if err != nil {
+			return nil, err
+		}
+		attributeToLock(loop, lock)
+		reports = append(reports, loop)
+
+		result := q.result(&c.Asked, loop.Result.Verdict, figures)
+		decided = append(decided, result)
+		if assumes != "" {
+			conditions = append(conditions, precondition(fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes)))
+		}
+		conditions = append(conditions, limitations(result)...)
+	}
+
+	r := merge(reports)
+	r.Command = lock.Command
+	r.Config.Fencing = lock.Config.Fencing
+	r.Requirements = decided
+	if c.Asked.MaxFailover != "" {
+		r.Assumptions = append(r.Assumptions, stepAssumptions(figures)...)
+		r.OtherConditions = append(r.OtherConditions, takeoverConditions(figures)...)
+	}
+
+	if safetyIsIncidental && r.Result.Verdict == checker.Safe {
+		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety under faults was not checked; add --pause or --faults for that."})
+	}
+	if safetyIsIncidental && safety.Result.Verdict == checker.Incomplete {
+		r.Notes = append(r.Notes, "whether these durations are safe without any fault is undecided; --timing bounded --faults none checks that")
+	}
+	addCaveats(r, conditions...)
+	if r != safety {
+		completeLoopReport(c, r)
+	}
+	addCaveats(r, ignoredByLoops(c)...)
+	return r, nil
+}
+
+// attributeToLock makes the report of a loop model name the lock that the user asked about, and
+// the sources of its settings.
+func attributeToLock(loop, lock *report.Report) {
+	loop.Model.Name = lock.Model.Name
+	loop.Model.Title = lock.Model.Title
+	loop.Library = true
+	loop.OtherConditions = nil // of the loop as if it were a user's model
+	loop.Origins = lock.Origins
+	loop.Sources = lock.Sources
+	loop.Config.Changed = lock.Config.Changed
+}
+
+// completeLoopReport prepares the report of a loop to be shown in place of the safety report.
+// It adds the caveats about ignored settings, and advice on a missed requirement.
+func completeLoopReport(c subject.Check, r *report.Report) {
+	addCaveats(r, caveat.Ignored(c.Config)...)
+	if r.Result.Verdict != checker.Unsafe {
+		return
+	}
+	r.Notes = append(r.Notes, outageAdvice(r.Requirements, TuningOf(c.Entry.Name).Instead.Advice)...)
+	r.Notes = append(r.Notes, "to search for settings that meet the requirements: lockcheck threshold "+c.Command(subject.Figures))
+}
+
+// ignoredByLoops returns caveats for the check's latency and clock drift, which no loop model has.
+func ignoredByLoops(c subject.Check) (all report.CaveatList) {
+	for _, role := range []string{"travel", "drift"} {
+		if d, ok := c.Duration(role); ok && d.Value.Sign() > 0 {
+			text := fmt.Sprintf("The outage and the failover were checked without --%s.", d.Flag)
+			all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: text})
+		}
+	}
+	return all
+}
+
+func precondition(text string) report.Caveat {
+	return report.Caveat{Kind: report.CaveatPrecondition, Text: text}
+}
+
+// hasOwnLimit reports whether the user gave --max-states or --max-depth, which replace our own
+// bounds on the size of a loop's search.
+func hasOwnLimit(r *request.Request) bool { return r.MaxStates != 0 || r.MaxDepth != nil }
+
+// addCaveats appends to both forms in which a report holds its caveats.
+func addCaveats(r *report.Report, caveats ...report.Caveat) {
+	r.CaveatList = append(r.CaveatList, caveats...)
+	r.Caveats = append(r.Caveats, report.CaveatList(caveats).Texts()...)
+}
+
+// verdictZones bounds the one search that decides an outage for a holder with a deadline, which
+// needs a zone for each retry. A figure takes dozens of searches, and the zones of the other
+// loops cost far more, so those keep the lower limit.
+const verdictZones = 100_000
+
+// check searches the requirement's loop model. It returns the report, and what the product adds
+// to the model's assumptions.
+func (q requirement) check(ctx context.Context, c subject.Check, figures *report.Availability) (r *report.Report, assumes string, err error) {
+	s, err := q.model(c.Config, figures)
+	if err != nil {
+		return nil, "", err
+	}
+	loop, err := q.loop(c, s)
+	if err != nil {
+		return nil, "", err
+	}
+
+	effort := subject.Effort{First: c.Asked.First}
+	if s.file == "loop/deadline.murphi" && !hasOwnLimit(&c.Asked) {
+		effort.States = verdictZones
+	}
+	res, err := loop.Search(ctx, effort)
+	if err != nil {
+		return nil, "", err
+	}
+
+	r = loop.Report(res)
+	r.Skipped = nil // the user did not ask about the loop's other properties
+	dropInternalCaveats(r)
+	return r, s.assumes, nil
+}
+
+// dropInternalCaveats removes the caveats that are false of a loop model: the user never gave its
+// settings, and its steps back are exact. [completeLoopReport] adds those about the user's settings.
+func dropInternalCaveats(loop *report.Report) {
+	internal := loop.CaveatList.Of(report.CaveatIgnored, report.CaveatApproximate)
+	loop.CaveatList = slices.DeleteFunc(loop.CaveatList, func(c report.Caveat) bool { return slices.Contains(internal, c) })
+	loop.Caveats = slices.DeleteFunc(loop.Caveats, func(text string) bool { return slices.Contains(internal.Texts(), text) })
+}
+
+// result pairs the verdict on a requirement with the lock's own figure, such as its failover time.
+func (q requirement) result(asked *request.Request, verdict checker.Verdict, a *report.Availability) report.Requirement {
+	r := report.Requirement{Flag: q.flag, Value: q.value, Property: q.property, Verdict: verdict, Availability: a}
+	if q.property == failsOver {
+		r.Figure = a.FailoverText()
+		return r
+	}
+
+	r.Outage = &report.OutageScope{Kinds: Kinds(asked)}
+	r.Figure = a.OutageText()
+	if asked.OutageKind != "" {
+		r.Figure = a.OutageTextOf(r.Outage.Kinds...)
+	}
+	if verdict == checker.Safe {
+		r.Outage.Risks = Risks(a, asked)
+	}
+	return r
+}
+
+// limitations returns the caveats that say what can still break a requirement that is met.
+func limitations(q report.Requirement) (all report.CaveatList) {
+	if q.Outage != nil {
+		for _, risk := range q.Outage.Risks {
+			all = append(all, risk.Caveat())
+		}
+	}
+
+	failoverMet := q.Property == failsOver && q.Verdict == checker.Safe
+	if !failoverMet {
+		return all
+	}
+	if text := q.Availability.ProlongedText(); text != "" {
+		all = append(all, precondition(text))
+	}
+	if q.Availability.OwnRetry {
+		all = append(all, precondition("The result for --max-failover leaves out the interval at which your application retries."))
+	}
+	return all
+}
+
+// outageAdvice says why the holder loses the lock in a required outage, if the reason is not just
+// a short lease. productRemedy is the product's own remedy for outages, or "".
+func outageAdvice(decided []report.Requirement, productRemedy string) (notes []string) {
+	for _, q := range decided {
+		if q.Outage == nil {
+			continue
+		}
+		if q.Verdict == checker.Unsafe && productRemedy != "" {
+			notes = append(notes, productRemedy)
+		}
+
+		for _, kind := range q.Outage.Kinds {
+			advice := q.Availability.Remedies[kind].Advice
+			isNew := advice != "" && !slices.Contains(notes, advice)
+			if isNew && losesLockWithin(q.Availability, kind, q.Value) {
+				notes = append(notes, advice)
+			}
+		}
+	}
+	return notes
+}
+
+// merge returns the first report with the worst verdict, and adds the properties of the other
+// reports to it. A SAFE rests on all the models, so it also gets their assumptions.
+func merge(reports []*report.Report) *report.Report {
+	severity := map[checker.Verdict]int{checker.Incomplete: 1, checker.Unsafe: 2}
+	worst := slices.MaxFunc(reports, func(a, b *report.Report) int {
+		return severity[a.Result.Verdict] - severity[b.Result.Verdict]
+	})
+
+	for _, other := range reports {
+		for _, property := range other.Result.Properties {
+			sameName := func(own checker.PropertyResult) bool { return own.Name == property.Name }
+			if slices.ContainsFunc(worst.Result.Properties, sameName) {
+				continue
+			}
+			property.Trace = nil // its steps belong to another model
+			worst.Result.Properties = append(worst.Result.Properties, property)
+			worst.Meanings[property.Name] = other.Meanings[property.Name]
+		}
+
+		for _, text := range other.Assumptions {
+			if worst.Result.Verdict == checker.Safe && !slices.Contains(worst.Assumptions, text) {
+				worst.Assumptions = append(worst.Assumptions, text)
+			}
+		}
+	}
+	return worst
+}

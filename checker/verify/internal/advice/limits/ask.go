@@ -1,0 +1,81 @@
+package limits
+
+import (
+	"context"
+	"math"
+	"math/big"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/timed/sweep"
+	"lockcheck/checker/verify/internal/subject"
+)
+
+// askBudget is the work for one query to an [Oracle], in the unit of marginBudget. Its models
+// are tiny, and reach it only with thousands of retries in a row.
+const askBudget = 400_000
+
+// An Oracle lets another analysis check a timed model with different durations. It answers
+// nothing more once a query was undecided.
+type Oracle struct{ o *oracle }
+
+// NewOracle returns an oracle for p.
+func NewOracle(ctx context.Context, p subject.Check) (*Oracle, error) {
+	o, err := newOracle(ctx, p, askBudget, "availability")
+	return &Oracle{o}, err
+}
+
+// Outcome returns the limit on resources, or the error, that left a query undecided.
+func (x *Oracle) Outcome() (*checker.Limit, error) { return x.o.Outcome() }
+
+// Check returns the verdict with some durations replaced, by flag.
+func (x *Oracle) Check(durations map[string]string) sweep.Answer {
+	x.resetBudget()
+	return x.o.At(x.parse(durations))
+}
+
+// Least returns the least value of a duration, up to most, that gives the answer with the
+// other durations. All larger values must give it too.
+func (x *Oracle) Least(durations map[string]string, flag string, answer sweep.Answer, most time.Duration) (time.Duration, bool) {
+	x.resetBudget()
+	values := x.parse(durations)
+	d, _ := x.o.DurationOf(flag)
+	l, _ := x.o.lineOf(d)
+
+	// The search finds the first unsafe value, so the wanted answer has to count as that.
+	verdict := func(i int) sweep.Answer {
+		values[flag] = l.value(i)
+		switch x.o.At(values) {
+		case answer:
+			return sweep.Unsafe
+		case sweep.Open:
+			return sweep.Open
+		}
+		return sweep.Safe
+	}
+
+	near, _ := l.index(values[x.o.FlagOf("lease")])
+	last := int(min(most/time.Millisecond, math.MaxInt/2))
+	found := sweep.RoundFirst.Search(0, last, near, true, verdict)
+	return time.Duration(found.Unsafe) * time.Millisecond, found.HasUnsafe && !found.Open
+}
+
+// resetBudget gives the next query a full budget. Once a query was undecided, even for lack of
+// budget, it gives none, so the rest are undecided too.
+func (x *Oracle) resetBudget() {
+	x.o.Left = askBudget
+	if x.o.Limit != nil {
+		x.o.Left = -1
+	}
+}
+
+// parse returns the values of those durations that the model has, by flag.
+func (x *Oracle) parse(durations map[string]string) map[string]*big.Rat {
+	values := map[string]*big.Rat{}
+	for _, d := range x.o.Settings.Durations {
+		if text, given := durations[d.Flag]; given {
+			values[d.Flag], _ = d.Parse(text) // the caller has formatted it
+		}
+	}
+	return values
+}

@@ -1,0 +1,102 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/advice"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+)
+
+// listStates bounds the search of a candidate that the fix did not need.
+const listStates = 20_000
+
+// AddRemedies sets r.Remedies to the outcome of each candidate alone, and r.Counterfactual.
+// original is the check of r, which may be larger than that of the search.
+func (s *Search) AddRemedies(ctx context.Context, original subject.Check, r *report.Report) error {
+	if s.check.Asked.Prove || ctx.Err() != nil {
+		return nil
+	}
+
+	// A user who gives --pause or --delay asks about that fault, so removing it is no remedy.
+	trace := r.Paced(r.Violation()).Trace
+	if s.check.SingleFaults() == nil && advice.HasFault(trace) {
+		faultless := s.withoutFaults(ctx, s.check)
+		r.Remedies = append(r.Remedies, s.outcome(report.Remedy{Flags: "--faults none"}, faultless))
+	}
+
+	// The list matters less than the fix, so a new trial may cost only about as much as the verdict.
+	s.reach.States = min(max(r.Result.States, listStates), s.reach.States)
+
+	var firstWorking *report.Counterfactual
+	for set, change := range s.sets(1) {
+		t := s.try(ctx, set, change)
+		remedy := s.remedy(ctx, t)
+
+		// Users expect a declared repair to work, such as a watchdog, so its failure is worth
+		// listing. The failure of a candidate that we only guessed is not.
+		helps := remedy.Property == checker.Holds || remedy.NeedsFault
+		if !helps && !s.candidates[set[0]].declared {
+			continue
+		}
+		if t.invalid != nil { // the verdict stands, whatever is wrong with a repair
+			r.Notes = append(r.Notes, "cannot try "+remedy.Flags+": "+phrase.OneLine(t.invalid.Error()))
+			continue
+		}
+
+		r.Remedies = append(r.Remedies, remedy)
+		if t.works() && firstWorking == nil {
+			var err error
+			firstWorking, err = counterfactual(original, trace, remedy)
+			s.recordError(err)
+		}
+	}
+	r.Counterfactual = cmp.Or(r.Counterfactual, firstWorking)
+	return s.err
+}
+
+// remedy says what a single candidate does to the violated property and to the others.
+func (s *Search) remedy(ctx context.Context, t *trial) report.Remedy {
+	answer := t.answer
+	stoppedAtAnotherViolation := answer.Verdict == checker.Unsafe && !answer.Violates(s.property)
+	if stoppedAtAnotherViolation {
+		whole, err := probe.Decide(ctx, t.check, subject.Effort{States: s.reach.States})
+		s.recordError(probe.Bug(err))
+		if whole.Verdict == checker.Unsafe {
+			answer = whole
+		}
+	}
+	remedy := s.outcome(s.candidates[t.set[0]].Remedy, answer)
+
+	// The search for the fix may have decided the property alone, with a larger budget.
+	ofProperty := s.trials[trialKey(t.set, s.required()...)]
+	if ofProperty != nil && ofProperty.works() {
+		remedy.Property = checker.Holds
+	}
+
+	stillViolated := remedy.Property == checker.Violated
+	remedy.NeedsFault = stillViolated && s.needsFault(ctx, t)
+	if remedy.Property != checker.Undecided {
+		remedy.Claim = t.check.Claim(s.property, stillViolated, nil)
+	}
+	return remedy
+}
+
+// outcome returns a remedy with the result of checking it filled in.
+func (s *Search) outcome(remedy report.Remedy, answer probe.Answer) report.Remedy {
+	remedy.Verdict = answer.Verdict
+	remedy.States = answer.States
+	remedy.Property = answer.Decision(s.property)
+	for _, property := range answer.Properties {
+		if property.Name == s.property {
+			remedy.Steps = property.Depth
+		} else if property.Decision == checker.Violated {
+			remedy.Others = append(remedy.Others, property.Name)
+		}
+	}
+	return remedy
+}

@@ -1,0 +1,268 @@
+package caveat
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
+	"lockcheck/model/murphi/syntax"
+)
+
+// qualifyFaults sets the qualifier of a SAFE report if some requested faults never fired. It
+// returns those that were left untested. The others cannot affect the real lock, and get a note.
+func (c check) qualifyFaults(r *report.Report) (untested []string) {
+	unfired := slices.DeleteFunc(c.faultKinds(), probe.Of(c.Model, r.Result).Fired)
+	if c.HarmlessJump {
+		unfired = slices.DeleteFunc(unfired, func(kind string) bool { return kind == subject.ClockJump })
+	}
+	someFired := len(unfired) < len(c.Settings.Faults)
+
+	var exemptions []string
+	actsAs := ""
+	for _, kind := range slices.Concat(unfired, c.Immune) {
+		if !c.Entry.Exempt(kind, c.Settings.Params) {
+			untested = append(untested, kind)
+			continue
+		}
+		exemption := c.Entry.NotApplicable[kind]
+		exemptions = append(exemptions, exemption.Reason)
+		note := kind + " does not apply: " + exemption.Reason
+		r.Notes = append(r.Notes, note)
+		if exemption.Assumes != "" { // which says the same
+			r.Background = append(r.Background, note)
+			r.OtherConditions = append(r.OtherConditions, report.Assumed(exemption.Assumes, exemption.More))
+		}
+		actsAs = cmp.Or(actsAs, exemption.ActsAs)
+	}
+
+	why := strings.Join(untested, ", ") + " never fired"
+	switch {
+	case untested != nil && someFired:
+		r.Qualifier = report.Qualifier{Mark: report.Partial, Why: why}
+	case untested != nil:
+		r.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}
+	case exemptions != nil && !someFired:
+		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(exemptions), "; ")}
+	}
+
+	// A check that lists one of these faults cannot meet an expectation.
+	r.IdleFaults = slices.DeleteFunc(slices.Clone(untested), c.waits)
+	return untested
+}
+
+// qualifyImmunity marks an unproved result if its faults cannot affect the lock, which is true of any
+// number of clients.
+func (c check) qualifyImmunity(r *report.Report) {
+	asIfSafe := report.Report{Result: r.Result}
+	c.qualifyFaults(&asIfSafe)
+	if asIfSafe.Qualifier.Mark == report.NotApplicable {
+		r.Qualifier = asIfSafe.Qualifier
+		r.Notes = append(r.Notes, asIfSafe.Notes...)
+		r.Background = append(r.Background, asIfSafe.Background...)
+		r.OtherConditions = asIfSafe.OtherConditions
+	}
+}
+
+// waits reports whether a fault takes effect only after a delay. If it never does, the durations
+// have made it harmless, as with a clock jump that is too small to end a lease.
+func (c check) waits(kind string) bool {
+	return c.Asked.Timed && slices.ContainsFunc(c.Model.Rules, func(r *syntax.Rule) bool {
+		return subject.IsFault(r, kind) && r.Ann.Delay != nil && c.Settings.Delay(r).Earliest.Sign() > 0
+	})
+}
+
+// neverFired returns the caveat for enabled kinds of fault that did not occur, or nil for none.
+func neverFired(kinds []string) report.CaveatList {
+	if len(kinds) == 0 {
+		return nil
+	}
+	return labelled(report.CaveatUntested, strings.Join(kinds, ", ")+" never fired with these parameters")
+}
+
+// NotModelled is the caveat for fault kinds that were asked about and have no rule.
+func NotModelled(kinds []string) report.Caveat {
+	return report.Labelled(report.CaveatUntested, "the model has no "+phrase.Or(kinds)+" fault.")
+}
+
+// omissions returns what the model leaves out of the enabled faults. A text that
+// concerns nothing in particular may concern any check.
+func (c check) omissions() report.CaveatList {
+	var texts []string
+	for _, text := range c.Model.Head.LeavesOut {
+		if kinds := Concerns(c.Model, text); kinds == nil || c.enables(kinds) {
+			texts = append(texts, text)
+		}
+	}
+	if texts == nil {
+		return nil
+	}
+	return list(report.CaveatUntested, "The model leaves out "+strings.Join(texts, "; ")+".")
+}
+
+// faultWords are the words for a fault kind that do not contain its name.
+var faultWords = map[string][]string{"loss": {"lost", "loses"}, "freeze": {"frozen"}, "clock-jump": {"clock jump"}}
+
+// Concerns returns the fault kinds, or "fencing", that a model's `leaves-out` text is about. If
+// the annotation does not list them after `concerns`, they are those that the text mentions.
+func Concerns(m *murphi.Model, text string) (kinds []string) {
+	if declared := m.Head.ConcernsOf(text); declared != nil {
+		return declared
+	}
+
+	mentions := func(word string) bool { return strings.Contains(" "+strings.ToLower(text), " "+word) }
+	for _, kind := range slices.Concat(murphi.FaultKinds, m.FaultKinds(), []string{"fencing"}) {
+		if mentions(kind) || slices.ContainsFunc(faultWords[kind], mentions) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
+
+// vacuity says why a SAFE check could not have failed, or returns "". unwritten says that the
+// search for mistakes has found that no write changes storage.
+func (c check) vacuity(res *checker.Result, unwritten bool) (why string, about report.Topic) {
+	switch {
+	case unwritten || c.acceptsNoWrite(res):
+		return report.NoWrite, report.AboutNoWrite
+	case c.clients() == 1:
+		return report.OneClient, 0
+	case c.unjudged(res) != nil:
+		return report.Unjudged, 0
+	case c.wantsNoFault(): // no hazard is expected then
+		return "", 0
+	case c.challenged(res), c.HarmlessJump: // if a fault reaches no hazard, the protocol prevents it
+		return "", 0
+	}
+
+	var missed []string
+	for _, hazard := range murphi.Hazards(c.Model, c.Settings) {
+		if hazard.Vacuous { // it does not apply with these parameters and faults
+			continue
+		}
+		reached := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == hazard.Name && cover.Reached })
+		if reached {
+			return "", 0
+		}
+		missed = append(missed, strconv.Quote(hazard.Name))
+	}
+	if missed == nil {
+		return "", 0
+	}
+	return "the search never reached " + phrase.Or(missed), 0
+}
+
+// acceptsNoWrite reports whether the model has rules by which storage accepts a write, and the
+// search is known to have taken none of them. Such a lock is safe only because it gets no work done.
+func (c check) acceptsNoWrite(res *checker.Result) bool {
+	accepting := roles.Rules(c.Model, "accept")
+	if !c.Model.Annotated() || accepting == nil {
+		return false
+	}
+	for _, rule := range accepting {
+		counted := res.Proof == nil && rule.Index < len(res.Rules)
+		if !counted || res.Rules[rule.Index].Taken > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// wantsNoFault reports whether the request leaves out every fault on purpose. One that lists a
+// fault with a budget of 0, as a script may, still looks like a test of that fault.
+func (c check) wantsNoFault() bool {
+	asked, _ := murphi.ParseFaultsFor(c.Model, c.Asked.Faults) // fails only if empty
+	_, off := c.Faults()
+	return len(c.Settings.Faults) == 0 && len(off) > 0 && len(asked.List) == 0
+}
+
+// missedCovers names the covers of the user and of the observer that the search never reached. The
+// library's others are for all configurations, and most checks miss some.
+func (c check) missedCovers(res *checker.Result) report.CaveatList {
+	names := c.coversOfAcceptedWrites()
+	for _, property := range c.Model.Properties {
+		// Hazards have a warning of their own.
+		copiedFromLibrary := c.Catalogued() && property.Title == words.TwoBelievers
+		judgesUsersCalls := !c.Library && property.Ann.WhenCalled != nil
+		fromLibrary := copiedFromLibrary || c.inLibrary(property.Start) && !judgesUsersCalls
+		if property.Ann.Hazard || property.SwitchedOff() || fromLibrary {
+			continue
+		}
+		names = append(names, property.Title)
+	}
+
+	names = slices.DeleteFunc(names, func(name string) bool { return !misses(res, name) })
+	if len(names) == 0 {
+		return nil
+	}
+	return list(report.CaveatVacuous, "But never exercised: "+strings.Join(names, "; "))
+}
+
+// misses reports whether the search looked for a cover, and never reached it.
+func misses(res *checker.Result, name string) bool {
+	return slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == name && !cover.Reached })
+}
+
+// challenged reports whether any fault occurred in the search. Only then does an unreached hazard
+// show that the protocol prevents it.
+func (c check) challenged(res *checker.Result) bool {
+	for i, count := range res.Rules {
+		if count.Taken > 0 && c.Model.Rules[i].Ann.Fault != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// approximations says why a counterexample, which may be nil, could be a false alarm.
+func (c check) approximations(violation *checker.PropertyResult) report.CaveatList {
+	if violation == nil {
+		return nil
+	}
+
+	count := map[string]int{}
+	for _, step := range violation.Trace.Steps {
+		count[step.Fault]++
+	}
+
+	// A timed model gives these faults more runs than a real system has. A single jump is exact.
+	var exaggerated []string
+	if c.Asked.Timed && count["freeze"] > 0 {
+		exaggerated = append(exaggerated, "freeze")
+	}
+	if c.Asked.Timed && count[subject.ClockJump] > 1 {
+		exaggerated = append(exaggerated, subject.ClockJump)
+	}
+	if exaggerated == nil {
+		return c.voluntaryStarvation(violation)
+	}
+	rest := strings.Join(exaggerated, " and ") + ", so this may be a false alarm."
+	return report.CaveatList{{Kind: report.CaveatApproximate, Text: "The model over-approximates " + rest, Brief: "The model exaggerates " + rest}}
+}
+
+// voluntaryStarvation warns if a client may starve only because it keeps giving up. Only the
+// built-in starvation freedom counts such a client; a model's own property says who is waiting.
+func (c check) voluntaryStarvation(violation *checker.PropertyResult) report.CaveatList {
+	trace := violation.Trace
+	isModelsOwn := slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == violation.Name })
+	if trace.Loop == nil || isModelsOwn {
+		return nil
+	}
+
+	for _, step := range trace.Instances[*trace.Loop:] {
+		rule := c.Model.Rules[step.Rule]
+		if rule.Deferred() || rule.Ann.Optional {
+			const why = "A client that always gives up waiting counts as starved, even if the lock is fair."
+			return list(report.CaveatApproximate, "The loop has the optional step "+rule.Title+". "+why)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,268 @@
+// Package options translates a product's own option names and units, from a request or
+// from a deployed file, into the flags of its model.
+package options
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
+)
+
+// Vocabulary holds the names under which a model's settings can be given.
+type Vocabulary struct {
+	Params, Durations []string // the model's flags
+	Options           []specs.Option
+	Preset            map[string]string // the parameters that the library entry sets
+	own               []specs.Option    // see paramsAndRates
+	roles             map[string]string // of the durations, by flag
+	defaults          map[string]string // of the flags
+	shared            map[string]string // what --ttl and --job-time set, unless they are the model's own
+	usersModel        bool
+	product           string // the name of the catalogue entry, which chooses the lock calls
+}
+
+// Of returns the vocabulary of a model and its catalogue entry, which may be empty.
+func Of(m *syntax.Model, e specs.Entry) Vocabulary {
+	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: durationRoles(m), defaults: map[string]string{}, usersModel: e.Name == "", product: e.Name}
+	if v.usersModel {
+		v.own = paramsAndRates(m)
+	}
+	for _, p := range murphi.Params(m) {
+		v.Params = append(v.Params, p.Flag)
+		v.defaults[p.Flag] = p.Default
+	}
+	for _, d := range murphi.Durations(m) {
+		if d.Dimension != murphi.Percentage {
+			v.Durations = append(v.Durations, d.Flag)
+			v.defaults[d.Flag] = d.Ann.Default.String()
+		}
+	}
+	v.shared = map[string]string{}
+	if _, own := v.Find(subject.TTLFlag); !own && slices.Contains(v.Durations, subject.FlagOf(m, "lease")) {
+		v.shared[subject.TTLFlag] = subject.FlagOf(m, "lease")
+	}
+	// A library lock without a work time renews. A user's model may just not say which duration it is.
+	if slices.Contains(v.Durations, subject.FlagOf(m, "work")) || !v.usersModel && v.Durations != nil {
+		v.shared[subject.JobTimeFlag] = subject.JobTimeFlag
+	}
+	return v
+}
+
+// Fold makes camel, snake and kebab case equal.
+func Fold(name string) string { return strings.ToLower(separators.Replace(name)) }
+
+var separators = strings.NewReplacer("-", "", "_", "", ".", "")
+
+func hasName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(known string) bool { return Fold(known) == Fold(name) })
+}
+
+// Find returns the option with that name. A model's duration is an option without a unit.
+func (v Vocabulary) Find(name string) (specs.Option, bool) {
+	if slices.Contains(v.Params, name) { // --lock-delay is not Consul's LockDelay
+		return specs.Option{}, false
+	}
+	for _, o := range v.Options {
+		if hasName(o.Names(), name) {
+			return o, true
+		}
+	}
+	i := slices.Index(v.Durations, name)
+	if i < 0 {
+		i = slices.IndexFunc(v.Durations, func(flag string) bool { return Fold(flag) == Fold(name) })
+	}
+	if flag := v.shared[name]; i < 0 && flag != "" {
+		return specs.Option{Name: name, Flag: flag}, true
+	} else if i < 0 {
+		return specs.Option{}, false
+	}
+	return specs.Option{Name: v.Durations[i], Flag: v.Durations[i]}, true
+}
+
+// Error is an invalid or contradictory option of a request.
+type Error struct{ Name, Problem string }
+
+func (e *Error) Error() string { return e.Problem }
+
+// Settings collects the flags that options stand for.
+type Settings struct {
+	Vocabulary
+	// Timeout is the time after which ReadFiles starts no further file, unless it is zero.
+	Timeout time.Duration
+
+	Echo []string // one line for each value that was translated
+	// Sources holds the values of files that are in effect.
+	Sources []report.Source
+	// Caveats holds what the given options imply for a SAFE verdict.
+	Caveats []specs.Caveat
+	// LoopOptions holds the given options that [specs.Option.Loop] marks, and those whose value is Untested.
+	LoopOptions map[string]string
+
+	doubts     []doubt
+	otherLocks []Alternative // of the lock calls that the flags do not stand for
+	flags      map[string]assignment
+	implied    map[string]string
+	params     map[string]string // of the request
+	given      map[string]string // the origin of each option in params
+}
+
+type assignment struct {
+	value, origin string
+	fromFile      bool
+}
+
+// Translate reads the parameters of a request. Unknown names are left for the model to reject.
+func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
+	s := &Settings{Vocabulary: v, flags: map[string]assignment{}, implied: map[string]string{}, params: params, given: map[string]string{}}
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		value := params[name]
+		origin := "--" + name + " " + phrase.Quote(value)
+		if own := v.overriding(name, params); own != "" {
+			if _, err := Duration(value, ""); err == nil {
+				s.addEcho(origin + " is not used, because --" + own + " sets the lease")
+				continue
+			}
+		}
+		flags := map[string]string{name: value}
+		if o, ok := v.Find(name); ok && (name != o.Flag || !isGoDuration(strings.ReplaceAll(value, " ", ""))) {
+			translated, implied, err := meaning(o, value)
+			switch {
+			case err != nil && name != o.Flag: // the model's own flag also takes formulas
+				return nil, &Error{name, fmt.Sprintf("%s: %v", origin, err)}
+			case err == nil && !maps.Equal(translated, flags):
+				flags, s.given[o.Name] = translated, origin
+				s.record(origin, o, value, flags, implied)
+			}
+		}
+		if other := s.assign(flags, origin, false); other != "" {
+			return nil, &Error{name, origin + " conflicts with " + other}
+		}
+	}
+	return s, nil
+}
+
+// overriding returns the lock's own name for its lease, if params have that beside --ttl.
+func (v Vocabulary) overriding(name string, params map[string]string) string {
+	if name != subject.TTLFlag || v.shared[name] == "" || slices.Contains(v.Params, name) {
+		return ""
+	}
+	for _, other := range slices.Sorted(maps.Keys(params)) {
+		if o, _ := v.Find(other); other != name && o.Flag == v.shared[name] {
+			return other
+		}
+	}
+	return ""
+}
+
+// Flags returns the parameters and durations by the model's names.
+func (s *Settings) Flags() map[string]string {
+	all := maps.Clone(s.implied)
+	for flag, a := range s.flags {
+		all[flag] = a.value
+	}
+	return all
+}
+
+// assign sets flags, or returns the origin of a different earlier value.
+func (s *Settings) assign(flags map[string]string, origin string, fromFile bool) (conflict string) {
+	for _, flag := range slices.Sorted(maps.Keys(flags)) {
+		if old, ok := s.flags[flag]; ok && !sameValue(old.value, flags[flag]) {
+			return old.origin
+		}
+		s.flags[flag] = assignment{flags[flag], origin, fromFile}
+	}
+	return ""
+}
+
+// notGiven returns the implied flags that the request does not set itself.
+func (s *Settings) notGiven(implied map[string]string) map[string]string {
+	implied = maps.Clone(implied)
+	maps.DeleteFunc(implied, func(flag, _ string) bool { return s.params[flag] != "" })
+	return implied
+}
+
+func (s *Settings) record(origin string, o specs.Option, value string, flags, implied map[string]string) {
+	if text := o.Untested[strings.ToLower(value)]; text != "" {
+		s.addCaveat("untested", text)
+		s.setLoopOption(o.Name, strings.ToLower(value))
+	} else if o.Loop {
+		s.recordLoopOption(origin, o, value)
+		return
+	} else if o.Flag == "" && o.Values == nil {
+		s.addCaveat("ignored", fmt.Sprintf("%s has no effect on the result: %s.", o.Name, o.Note))
+	}
+	implied = s.notGiven(implied)
+	maps.Copy(s.implied, implied)
+	line := origin + " is " + cmp.Or(strings.TrimSpace(phrase.Flags(flags)+" "+phrase.Flags(implied)), "not used")
+	if o.Note != "" {
+		line += "; " + o.Note
+	}
+	if confirmsModel := len(flags) == 0 && o.Values != nil; !confirmsModel {
+		s.addEcho(line)
+	}
+}
+
+func (s *Settings) addEcho(line string) {
+	if line != "" && !slices.Contains(s.Echo, line) {
+		s.Echo = append(s.Echo, line)
+	}
+}
+
+func (s *Settings) addCaveat(kind, text string) {
+	if text != "" && !slices.ContainsFunc(s.Caveats, func(c specs.Caveat) bool { return c.Text == text }) {
+		s.Caveats = append(s.Caveats, specs.Caveat{Kind: kind, Text: text})
+	}
+}
+
+// meaning returns the flags that a value stands for. Its error does not quote the value.
+func meaning(o specs.Option, value string) (flags, implied map[string]string, err error) {
+	if flags, ok := o.Values[strings.ToLower(value)]; ok {
+		return flags, nil, nil
+	}
+	if o.Loop {
+		_, err := loopValue(o, value)
+		return nil, nil, err
+	}
+	if n, err := strconv.ParseUint(value, 10, 16); o.Counts != nil && (err != nil || n == 0) {
+		return nil, nil, errors.New("want a whole number from 1 to 65535")
+	}
+	if o.Flag == "" && o.Values != nil {
+		want := phrase.Or(slices.Sorted(maps.Keys(o.Values)))
+		if want == "true" && o.Note != "" {
+			return nil, nil, errors.New("must be true, because " + o.Note)
+		}
+		return nil, nil, fmt.Errorf("want %s", strings.TrimSuffix(want+"; "+o.Note, "; "))
+	}
+	if isRate(o, value) {
+		return map[string]string{o.Flag: value}, nil, nil
+	}
+	duration, err := Duration(value, o.Unit)
+	if err != nil || o.Flag == "" {
+		return nil, nil, err
+	}
+	if flags, special := o.Values["0"]; special && sameValue(duration, "0s") { // in any unit
+		return flags, nil, nil
+	}
+	implied = o.Sets
+	if o.Multiples != nil {
+		implied = map[string]string{}
+	}
+	for flag, n := range o.Multiples {
+		if implied[flag], err = multiply(duration, n); err != nil {
+			return nil, nil, err
+		}
+	}
+	return map[string]string{o.Flag: duration}, implied, nil
+}
