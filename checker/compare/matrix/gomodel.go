@@ -64,6 +64,9 @@ func (t *Table) addGoRow(target *column) {
 	m := target.goModel
 	r := &row{column: target, MatrixRow: &report.MatrixRow{Family: m.name, Protocol: m.name, GoModel: true}}
 	t.addCells(r, nil, t.faults.of(target.FaultKinds()), nil)
+	for _, c := range r.cells {
+		t.Suite.Checks = append(t.Suite.Checks, c.request)
+	}
 	t.rows = append(t.rows, r)
 	bounds := m.name + " assumes: " + strings.Join(m.outline.Assumptions, "; ") + "."
 	t.Notes = append(t.Notes, bounds)
