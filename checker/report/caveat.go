@@ -13,6 +13,8 @@ type Caveat struct {
 	Text string     `json:"text"` // one or more sentences
 	// Brief is the same as a clause without flags' values, if Text does not read as one.
 	Brief string `json:"-"`
+	// BriefBesideWorkLimit, if set, replaces Brief in a result that says how long the work may take.
+	BriefBesideWorkLimit string `json:"-"`
 	// Condition is what an assumption requires, as a clause that can follow "if".
 	Condition string `json:"-"`
 	// More holds the sentences that follow a Condition.

@@ -175,18 +175,20 @@ func (c check) defaultDurations() report.CaveatList {
 		return nil
 	}
 
-	var flags, clauses []string
+	var flags, clauses, apartFromWork []string
 	for _, d := range assumed {
 		flags = append(flags, "--"+d.Flag+" "+d.Text)
-
-		// The result of a check has a sentence of its own on how long the work may take.
-		saidElsewhere := d.Flag == "work" && d.Value.Sign() == 0 && !c.Survey
-		if !saidElsewhere || len(assumed) == 1 {
-			clauses = append(clauses, c.assumedValue(d))
+		clauses = append(clauses, c.assumedValue(d))
+		if isInstantWork := d.Flag == "work" && d.Value.Sign() == 0; !isInstantWork {
+			apartFromWork = append(apartFromWork, c.assumedValue(d))
 		}
 	}
-	text := "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + "."
-	return report.CaveatList{{Kind: report.CaveatAssumed, Text: text, Brief: strings.Join(clauses, ", ")}}
+	return report.CaveatList{{
+		Kind:                 report.CaveatAssumed,
+		Text:                 "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + ".",
+		Brief:                strings.Join(clauses, ", "),
+		BriefBesideWorkLimit: strings.Join(apartFromWork, ", "),
+	}}
 }
 
 // assumedDurations returns the durations that matter to the check, and have only an example value.

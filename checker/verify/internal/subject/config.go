@@ -45,8 +45,6 @@ type Config struct {
 	Implied bool
 	// HarmlessJump says that the clock jump of a SAFE has no effect only because it is too small.
 	HarmlessJump bool
-	// Survey says that the check stands for the many checks of "lockcheck threshold".
-	Survey bool
 
 	Progress func(s checker.Progress, task string) // may be nil
 	Cache    *sync.Map                             // the probe's, shared by all checks of the model
