@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
@@ -148,8 +149,12 @@ func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 
 			table := run(drawn.columns, "--format", "md")
 			for _, fault := range drawn.faults {
+				want := conditionsOfSafe(t, alone[0], "--faults", fault)
+				if diff := cmp.Diff(want, conditionsOfCell(t, alone[0], "--faults", fault), cmpopts.EquateEmpty()); want != nil && diff != "" {
+					t.Errorf("under %s, the conditions in JSON differ (-check +cell):\n%s", fault, diff)
+				}
 				stated := slices.Concat(terminalForm.notesOf(reference, fault, alone, 0), columnAssumptions(table, alone[0]))
-				for _, condition := range conditionsOfSafe(t, alone[0], "--faults", fault) {
+				for _, condition := range want {
 					if !strings.Contains(wordsOf(strings.Join(stated, " ")), wordsOf(condition.Text)) {
 						t.Errorf("under %s, %q is missing:\n%s", fault, condition.Text, table)
 					}
@@ -171,6 +176,21 @@ func conditionsOfSafe(t *testing.T, args ...string) []report.Condition {
 		t.Fatal(err)
 	}
 	return parsed.Conditions
+}
+
+// conditionsOfCell returns those of the first cell of a table.
+func conditionsOfCell(t *testing.T, args ...string) []report.Condition {
+	t.Helper()
+	result := clitest.Run(t, slices.Concat([]string{"compare", "--format", "json", "--json-version", "2"}, args)...)
+	var parsed struct {
+		Rows []struct {
+			Cells []struct{ Conditions []report.Condition }
+		}
+	}
+	if err := json.Unmarshal([]byte(result.Out), &parsed); err != nil {
+		t.Fatal(err)
+	}
+	return parsed.Rows[0].Cells[0].Conditions
 }
 
 func TestCoreTable(t *testing.T) {

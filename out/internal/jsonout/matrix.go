@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/out/internal/describe"
 )
 
 // MatrixSchema identifies the format.
@@ -34,6 +35,7 @@ type (
 		Why      *string `json:"why"`
 		Command  string  `json:"command"`
 		*caveatKeys
+		Conditions []report.Condition `json:"conditions,omitempty"`
 	}
 )
 
@@ -56,6 +58,9 @@ func (v Version) Matrix(w io.Writer, m *report.Matrix) error {
 			k := jsonMatrixCell{Faults: c.Faults, Verdict: Optional(c.Verdict), Property: Optional(c.Property), Why: Optional(cmp.Or(c.Why, c.Qualifier.String())), Command: c.Command}
 			if k.caveatKeys = v.caveats(m.Rows[i].Caveats[c.Faults]); c.Verdict == words.Unsafe {
 				k.Steps = &c.Steps
+			}
+			if v >= 2 {
+				k.Conditions = describe.CellConditions(&m.Rows[i], &c)
 			}
 			r.Cells = append(r.Cells, k)
 			for _, text := range v.withWarnings(nil, m.Rows[i].Caveats[c.Faults]) {
