@@ -50,7 +50,8 @@ func (t *Table) readingWork(r *row, params map[string]string, sets []faultSet) *
 	maps.DeleteFunc(params, target.NeedsProof)
 
 	c := t.cell(target, params, sets[widest(sets)].flag)
-	c.request.Expect.Text = "" // the user expects that of the table's own job
+	c.request.Expect.Text = ""         // the user expects that of the table's own job
+	c.request.Request.Properties = nil // a selection for that job would leave out lost updates
 	if _, err := t.plan(target, c); err != nil {
 		return nil
 	}

@@ -71,6 +71,22 @@ func TestGateWatchesAJobThatReads(t *testing.T) {
 	requireTexts(t, "the gate", older.Out, "--update-baseline adds it")
 }
 
+func TestSelectedPropertyDoesNotHideALostUpdate(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	t.Chdir(t.TempDir())
+	clitest.Run(t, "init", "--model", "mine.murphi")
+	gate := strings.Fields("compare mine.murphi --fencing --faults pause --property no-stale-write --baseline baseline.json")
+	clitest.Run(t, append(gate, "--update-baseline")...)
+	if got := clitest.Run(t, gate...); got.Exit != cli.ExitOK {
+		t.Errorf("the starter exits %d:\n%s%s", got.Exit, got.Out, got.Err)
+	}
+
+	replaceIn(t, "mine.murphi", "if READS = fenced then newest := token[c]; end;", "")
+	if got := clitest.Run(t, gate...); got.Exit != cli.ExitUnsafe {
+		t.Errorf("the edit exits %d:\n%s%s", got.Exit, got.Out, got.Err)
+	}
+}
+
 // removeReadingJob turns a baseline into one that release 0.13.0 could have written.
 func removeReadingJob(t *testing.T, file string) {
 	t.Helper()
