@@ -33,4 +33,4 @@ zkqueue.murphi:
 chubby.murphi:
   - {rules: [EndDelay], remark: until now the service would not grant the lock again}
 semaphore.murphi:
-  - {rules: [Learn], if-harmful: true, remark: "a job counts until it ends, even without its permit"}
+  - {rules: [Learn], if-harmful: true, remark: "a job that has lost its permit still counts until it ends"}

@@ -19,7 +19,20 @@ func (p *printer) story(s *scene.Scene) {
 	if !storyIsWhole(s) {
 		count = abridgedRun
 	}
-	p.storySteps(s, s.Outline(count))
+	p.storySteps(s, withoutSingleGaps(s, s.Outline(count)))
+}
+
+// withoutSingleGaps adds each step that is omitted alone, because its mark would take a line too.
+func withoutSingleGaps(s *scene.Scene, outline []*scene.Step) (steps []*scene.Step) {
+	previous := 0
+	for _, step := range outline {
+		if step.Index == previous+2 {
+			steps = append(steps, &s.Steps[previous])
+		}
+		steps = append(steps, step)
+		previous = step.Index
+	}
+	return steps
 }
 
 // storyIsWhole reports whether [printer.story] writes every step.
