@@ -39,6 +39,7 @@ var (
 	idleEffects = []string{
 		"last := c", "last := c", "undefine last", "log.who := c; log.odd := !log.odd", "cut[c] := false",
 		"noise[c] := cut[c]", "if cut[c] then noise[c] := true; end", "spare[c] := held[c]",
+		"if at[c] = 0 then clear at; end",
 	}
 )
 
@@ -166,6 +167,24 @@ func TestWhatAProofForgets(t *testing.T) {
 		if got := strings.Join(slices.DeleteFunc(forgotten(t, p), isCommon), " "); got != want {
 			t.Errorf("%s: forgot %q, want %q", effect, got, want)
 		}
+	}
+}
+
+// The second rule changes nothing in a view of one client, but takes the others' leases.
+func TestStepThatChangesOnlyOtherClients(t *testing.T) {
+	const revoking = `var lease: array [client] of boolean;
+startstate begin g := 0; bad := false; clear lease; clear at; clear cut; end;
+ruleset c: client do
+  rule at[c] = 0 & !cut[c] & g < 2 ==> at[c] := 1; lease[c] := true; g := g + 1; end;
+  rule g = 2 & !cut[c] & lease[c] = false ==> clear lease; end;
+  rule at[c] = 1 & !cut[c] ==> if !lease[c] then bad := true; end; end;
+  rule !cut[c] ==> cut[c] := true; end;
+end;
+invariant "flag" !bad;`
+	types, _, _ := strings.Cut(declarations, "var ")
+	text := types + "var g: 0..2; bad: boolean; at: array [client] of 0..1;\n cut: array [client] of boolean; --! role stall\n" + revoking
+	if _, err := Prove(t.Context(), withoutStalls(t, text)); !errors.As(err, new(*Alarm)) {
+		t.Errorf("got %v, want an alarm", err)
 	}
 }
 
