@@ -106,9 +106,22 @@ func (o *observer) inspects(n syntax.Node) bool {
 		comparesWhole := !n.X.Of().Simple()
 		return comparesWhole && o.containsNumber(n.X.Of())
 	case syntax.Expr:
-		return o.isNumbers(n.Of())
+		return o.isNumbers(n.Of()) || o.containsLookalike(n.Of())
 	}
 	return false
+}
+
+// containsLookalike reports whether t has a record of the model's own with the fields of a stamp. Records
+// are compatible by their structure, so that may hold a stamp under other types.
+func (o *observer) containsLookalike(t *syntax.Type) bool {
+	if t.Kind == syntax.Array {
+		return o.containsLookalike(t.Elem)
+	}
+	sameName := func(a, b *syntax.VarDecl) bool { return a.Name == b.Name }
+	if t != o.stamp && slices.EqualFunc(t.Fields, o.stamp.Fields, sameName) {
+		return true
+	}
+	return slices.ContainsFunc(t.Fields, func(f *syntax.VarDecl) bool { return o.containsLookalike(f.Type) })
 }
 
 // isNumbers reports whether t is the number of a turn or read, or an array of those.
