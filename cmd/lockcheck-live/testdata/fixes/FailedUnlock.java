@@ -18,7 +18,8 @@ import redis.clients.jedis.Jedis;
  * are Redis's address, and who renews: the registry's "scheduler", or A's "own" task.
  */
 final class FailedUnlock {
-  static final ScheduledThreadPoolExecutor TIMERS = new ScheduledThreadPoolExecutor(1);
+  /** It gets no thread, so its tasks stay in the queue, even one that is due at once. */
+  static final ScheduledThreadPoolExecutor TIMERS = new ScheduledThreadPoolExecutor(1, task -> null);
 
   /** Runs the scheduled tasks at once, so that load does not matter. */
   static boolean isRenewed(Jedis redis) {
