@@ -18,22 +18,30 @@ type keyTTL struct {
 	left  time.Duration
 }
 
-// recordTTL keeps the longest TTL of a lock's keys. It counts from a time after the servers
-// have responded, so load can only make a TTL seem shorter.
+// recordTTL keeps the longest TTL that the lock's own key has on any server. It counts from a time after
+// the servers have responded, so load can only make a TTL seem shorter.
 func (r *run) recordTTL(e *event, readAt time.Time, servers []map[string]time.Time) {
 	var longest keyTTL
 	for node, keys := range servers {
-		for _, name := range slices.Sorted(maps.Keys(keys)) {
-			left := keys[name].Sub(readAt)
-			expiresWithLock := left < persistent && !slices.Contains(r.traits.otherKeys, name)
-			if expiresWithLock && left > longest.left {
-				longest = keyTTL{e, node, name, left}
-			}
+		name, found := r.ownKey(keys)
+		if left := keys[name].Sub(readAt); found && left < persistent && left > longest.left {
+			longest = keyTTL{e, node, name, left}
 		}
 	}
 	if longest.event != nil {
 		r.ttls = append(r.ttls, longest)
 	}
+}
+
+// ownKey returns the shortest name among a lock's keys. The others, such as a queue or a note about the
+// holder, add to that name, and may last longer without blocking anybody.
+func (r *run) ownKey(keys map[string]time.Time) (name string, found bool) {
+	outlivesRelease := func(name string) bool { return slices.Contains(r.traits.otherKeys, name) }
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(keys)), outlivesRelease)
+	if len(names) == 0 {
+		return "", false
+	}
+	return slices.MinFunc(names, func(a, b string) int { return len(a) - len(b) }), true
 }
 
 // checkTTLs finds a TTL above the lease. A library that takes whole seconds has to round it up.

@@ -41,6 +41,15 @@ func TestTTLIsComparedWithTheRoundedLease(t *testing.T) {
 	}
 }
 
+func TestOnlyTheLocksOwnKeyMustExpireWithIt(t *testing.T) {
+	for own, wantWarning := range map[time.Duration]bool{time.Second: false, time.Minute: true} {
+		r := withKeys(time.Second, map[string]time.Duration{"lock:<lock>": own, "a-note:<lock>": time.Minute, "signal:<lock>": time.Second})
+		if v := r.checkProperties().violations[TTLWithinLease]; (v != nil) != wantWarning {
+			t.Errorf("with a TTL of %v: got %+v", own, v)
+		}
+	}
+}
+
 type anyServers struct{ Servers }
 
 func TestLongTTLFailsOnlyIfRequired(t *testing.T) {
