@@ -1,5 +1,5 @@
-// Package stamps saves states in a model that reports reads to the library's observer. It derives a
-// model in which all stale reads have one number. docs/internals/engine.md says why that is sound.
+// Package stamps reduces the states of a model whose job reads before it writes. It derives a model
+// in which all stale reads have one number. docs/internals/engine.md says why that is sound.
 package stamps
 
 import (
