@@ -82,8 +82,8 @@ func TestDefaultDurationsAreThoseWithoutASource(t *testing.T) {
 		specs.Entry
 		words, want string
 	}{
-		{specs.Entry{}, "timed faults=pause", "a lease of 10s (--ttl), --max-pause 1s, equal clock rates (--drift)"},
-		{specs.Entry{}, "timed faults=crash drift=1%", "a lease of 10s (--ttl)"},
+		{specs.Entry{}, "timed faults=pause", "a lease of 10s (--ttl), instant work (--work), --max-pause 1s, equal clock rates (--drift)"},
+		{specs.Entry{}, "timed faults=crash drift=1%", "a lease of 10s (--ttl), instant work (--work)"},
 		{specs.Entry{}, "pause=1s ttl=5s drift=1%", "instant work (--work)"},
 		{specs.Entry{Sources: map[string]string{"ttl": "a/b c"}, Durations: map[string]string{"work": "2s"}}, "pause=1s drift=1%", "--work 2s"},
 		{specs.Entry{Durations: map[string]string{"work": "ttl/2"}}, "pause=1s ttl=5s drift=1%", ""},
