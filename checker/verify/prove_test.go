@@ -77,6 +77,29 @@ func TestUndecidedProofNamesTheCause(t *testing.T) {
 	}
 }
 
+func TestProofNeedsTheSameCheckInEverySize(t *testing.T) {
+	const entering = `type client: scalarset(CLIENTS);
+var n: 0..3; inside: array [client] of boolean;
+startstate n := 0; clear inside; end;
+ruleset c: client do rule !inside[c] & n < 3 & (n < 2 | CROWDED) ==> inside[c] := true; n := n + 1; end; end;
+invariant n <= 3;
+`
+	for _, text := range []string{
+		`const CROWDED: false; --! param crowded "whether a third may enter"
+		CLIENTS: 2; --! param clients 1..6 "number of clients" implies crowded=true
+		` + entering + `invariant n < 3;`,
+		`const CROWDED: true;
+		CLIENTS: 1; --! param clients 1..6 "number of clients"
+		` + entering + "type who: client;\n--! when-several who\ninvariant n < 3;",
+	} {
+		for _, option := range []verify.Option{verify.Prove(), verify.Param("clients", "any")} {
+			if res := resultOf(t, text, option); res.Verdict == checker.Safe {
+				t.Errorf("three clients break it, but it is proved:\n%s", text)
+			}
+		}
+	}
+}
+
 func TestProofSkipsOnlyLiveness(t *testing.T) {
 	for claim, want := range map[string]checker.Verdict{"n = 0": checker.Safe, "n = 1": checker.Unsafe} {
 		res := resultOf(t, crowd+"ruleset c: client do liveness at[c] = 1; end; invariant "+claim, verify.Prove())

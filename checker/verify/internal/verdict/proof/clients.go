@@ -225,6 +225,9 @@ func loadClients(p subject.Check, n int) (*syntax.Model, *syntax.Type, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := original.requireSameCheck(p.Model); err != nil {
+		return nil, nil, err
+	}
 	client := q.Model.Scalarsets[slices.Index(p.Model.Scalarsets, original.decl.Type)]
 	for i, t := range q.Model.Scalarsets {
 		if t != client && t.Size != p.Model.Scalarsets[i].Size {
@@ -239,4 +242,26 @@ func loadClients(p subject.Check, n int) (*syntax.Model, *syntax.Type, error) {
 		return nil, nil, u
 	}
 	return q.Model, client, nil
+}
+
+// requireSameCheck returns an error if an annotation gives the checked model m other parameters or further
+// properties with another number of clients. A proof takes both from m.
+func (c clientType) requireSameCheck(m *syntax.Model) error {
+	if c.flag() != "" && c.size.Param.Implies.Flag != "" {
+		return &views.Unsupported{At: c.size.Span, What: "a number of clients that implies another parameter"}
+	}
+	for _, r := range m.Properties {
+		if r.Absent && c.isCalled(m, r.Ann.WhenSeveral.Name) {
+			return &views.Unsupported{At: r.Span, What: "a property that exists only with more clients than the default"}
+		}
+	}
+	return nil
+}
+
+// isCalled reports whether a name stands for the type of the clients, also as an alias.
+func (c clientType) isCalled(m *syntax.Model, name string) bool {
+	return slices.ContainsFunc(m.Items, func(item syntax.Item) bool {
+		d, isType := item.(*syntax.TypeDecl)
+		return isType && d.Name == name && d.Type == c.decl.Type
+	})
 }
