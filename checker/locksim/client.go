@@ -32,7 +32,7 @@ type Client struct {
 	keeps    bool      // it has owned the lock ever since it called Release
 	released bool      // that call has succeeded
 
-	history callHistory
+	history *callHistory // a pointer, because released programs may compare clients
 }
 
 type phase int
