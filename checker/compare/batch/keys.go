@@ -4,6 +4,7 @@ import (
 	"errors"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"lockcheck/checker/compare/suite"
@@ -30,6 +31,12 @@ func selections(check *suite.Check, choices [][]string) string {
 	format := report.ConfigFlags
 	if inSuiteFile(check) {
 		format = func(files []string) string { return configKey(check.At, files) }
+		needsLine := func(files []string) bool { return slices.ContainsFunc(files, selectsLine.MatchString) }
+		allowed := slices.DeleteFunc(slices.Clone(choices), needsLine)
+		if len(allowed) == 0 && len(choices) > 0 {
+			return "; a suite cannot select one by line, so give it a function or key of its own"
+		}
+		choices = allowed
 	}
 	return (&report.SourceError{Choices: choices}).Selections(format)
 }
