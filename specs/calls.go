@@ -51,6 +51,10 @@ type Call struct {
 	// that inspect or release that object.
 	NotAcquiredBy []string `yaml:"not-acquired-by"`
 
+	// CreatedBy is for a method of a lock object. It lists the methods that return such an object, whose
+	// own methods that do not acquire it are then in NotAcquiredBy.
+	CreatedBy []string `yaml:"created-by"`
+
 	// LastResort marks a call that is a lock only in a file without another lock call.
 	LastResort bool `yaml:"last-resort"`
 	// Session marks a call that is no lock, but sets a value for many.

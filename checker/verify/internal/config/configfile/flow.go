@@ -35,8 +35,7 @@ func (f *valueFlow) isNoLease(s *Setting, spec *specs.Call) bool {
 		return false
 	}
 
-	entries := knownCalls()[spec.Names[0]]
-	known := entries[slices.IndexFunc(entries, func(k *knownCall) bool { return k.Call == spec })]
+	known := entryOf(spec)
 	switch {
 	case f.at(a.token + 1).is("("): // an argument by position, or a setter
 		return f.isOtherCall(a.token+1, known)

@@ -81,7 +81,8 @@ func (f *lockFinder) usesOf(site callSite, known *knownCall) (uses *lockUses, is
 	for _, i := range f.tokensInScope(variable, scope) {
 		// The variable of Python's "with ... as" counts as a use, since that statement acquires it.
 		isAssigned := f.at(i+1).is("=", ":=") || i == variable && f.at(i+1).is(":") && !f.at(i-1).is("as")
-		if !isAssigned {
+		isOthersMember := scope != nil && f.at(i-1).is(".") // as the second name in lock = r.lock("a")
+		if !isAssigned && !isOthersMember {
 			f.addUse(uses, i+1, known)
 		}
 	}

@@ -207,7 +207,7 @@ func (c *source) rebinds(i int) bool {
 	isIncremented := previous.is("++", "--") || next.is("++", "--")
 	isBound := previous.is("for", "as", "lambda", "import", "ref", "out") || next.is("=>", "->")
 	isBlockParameter := c.language == ruby && (previous.is("|") || next.is("|"))
-	if isIncremented || isBound || isBlockParameter {
+	if isIncremented || isBound || isBlockParameter || c.isUnpacked(i) {
 		return true
 	}
 	if previous.is("&") && c.at(i-2).is("(", ",") { // the callee may write to it
@@ -221,6 +221,20 @@ func (c *source) rebinds(i int) bool {
 		return j > i+1 && c.at(j).is("=", ":=") && (c.language == golang || previous.line < c.at(i).line)
 	}
 	return previous.is("{", "[", ",") && c.at(j).is("}", "]") && c.at(j+1).is("=") // const {ttl} = options
+}
+
+// isUnpacked reports whether the name at i is one of several that a Python loop binds, as in
+// "for name, ttl in jobs".
+func (c *source) isUnpacked(i int) bool {
+	for j := i - 1; c.language == python && j >= i-maxExpression && !c.at(j).is("in"); j-- {
+		if c.at(j).is("for") {
+			return true
+		}
+		if !c.at(j).isName() && !c.at(j).is(",", "(", ")", "*") {
+			break
+		}
+	}
+	return false
 }
 
 // lookUp returns the definition of the name that ends a span, such as TTL or Limits.TTL.

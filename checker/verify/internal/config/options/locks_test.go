@@ -231,6 +231,10 @@ func TestValuesThatAreNoLease(t *testing.T) {
 		redisPy("LOCK_TIMEOUT = 5\nr.lock('a', 9, blocking_timeout=LOCK_TIMEOUT)", "--ttl 9s | LOCK_TIMEOUT 5 is the lease of no lock call"),
 		nodeRedlock("await redlock.acquire(keys, 9000)\nlog({lockDuration: now() - start})", "--ttl 9000ms"),
 
+		one("redislock", "a.go", "lock, err := locker.Obtain(ctx, key, 9*time.Second, nil)\nleft, err := lock.TTL(ctx)", "--ttl 9s"),
+		redisPy("def f():\n    ttl = 9\ndef g():\n    for name, ttl in jobs:\n        r.lock(name, ttl)", "a.py:5: | is computed"),
+		redisPy("TTL = 9\nfor job in load(a, TTL):\n    r.lock(job, TTL)", "--ttl 9s"),
+
 		// These may reach the lock, or there is no call to say otherwise.
 		redisPy(fileLock, "--ttl 2m"),
 		redisPy("def my_lock(name, timeout):\n    return r.lock(name, timeout=timeout)\nmy_lock('a', timeout=9)", "--ttl 9s | timeout is a variable"),
@@ -252,6 +256,7 @@ func TestLocksThatAreNeverAcquired(t *testing.T) {
 		redisPy(held+"r.lock('a', timeout=1).owned()", ""),
 		redisPy(held+"def f():\n    l = r.lock('a')\n    l.local.token = t\n    l.release()\ndef g(l):\n    l.acquire()", ""),
 		redisPy(held+"def f():\n    l: Lock = r.lock('a')\n    return l.locked()", ""),
+		redisPy(held+"def f():\n    lock = r.lock('a')\n    return lock.locked()", ""),
 		laravel("Cache::lock('a', 9)->get();\nCache::lock('a')->forceRelease();", ""),
 		laravel("Cache::lock('a', 9)->get();\nfunction f() {\n  $l = Cache::lock('a', 0, $owner);\n  $l?->release();\n}", ""),
 		one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(9*time.Second))\nrs.NewMutex(a).Unlock()", ""),
@@ -274,6 +279,8 @@ var unreadUses = []scenario{
 	redisPy("def f():\n    l = r.lock('a', 9)\n    l.timeout = 2", "?a.py:3: the lock in f gets another lease through timeout"),
 	redisPy("def f():\n    with r.lock('a', 9) as l:\n        l.timeout /= 2", "?a.py:3: | gets another lease"),
 	redisson("RLock l = find();\nl.lock(9, SECONDS);\nall.forEach(RLock::lock);", "?A.java:4: | no plain call"),
+	redisson("l.lock(9, SECONDS);\nclient.getLock(b).withLock { work() }", "?A.java:3: | may be acquired by other code"),
+	redisson("l.lock(9, SECONDS);\nvoid f() {\n  RLock m = client.getLock(b);\n  runLocked(m, job);\n}", "?A.java:4: | may be acquired by other code"),
 	one("redlock-rb", "a.rb", "a.lock('a', 9000)\n@other.lock! 'b', 2000 do\nend", "?a.rb:2: | no plain call"),
 	one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(time.Hour))\nrun(rs.NewMutex)", "?a.go:3: | no plain call"),
 
@@ -295,6 +302,8 @@ func TestUsesThatAreNoPlainCall(t *testing.T) {
 		redisPy("r.lock('a', 9)\nwith self.lock, job.lock: pass\nsock.timeout = 2", "--ttl 9s"),
 		redisPy("from redis.lock import Lock\ndef f(a: Lock, b: Union[Lock, None]) -> Lock:\n    return r.lock('a', 9)", "--ttl 9s"),
 		redisson("RedissonProperties p;\nl.lock(9, SECONDS);\nf(p.lock);", "--renewal off --ttl 9s"),
+		redisson("void f() {\n  RLock l = client.getLock(a);\n  l.lock(9, SECONDS);\n  release(l);\n}", "--renewal off --ttl 9s"),
+		redisson("RLock of() {\n  return client.getLock(a);\n}\nof().lock(9, SECONDS);\nclient.getLock(a).forceUnlock();", "--renewal off --ttl 9s"),
 		one("redlock-rb", "a.rb", "a.lock('a', 9000)\nUser.lock.find(1)\nf(User.lock, 1)", "--ttl 9s"),
 		one("redis", "a.js", nodeClient+"r.set(a, t, 'EX', 9, 'NX')\npromisify(r.set)", "--ttl 9s"),
 		one("shedlock-jdbc", "A.java", "import a.SchedulerLock;\n@SchedulerLock(name = \"a\", lockAtMostFor = \"9m\")", "--lock-at-most-for 9m"),
