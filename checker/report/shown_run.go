@@ -72,8 +72,13 @@ func (r *Report) WithFaultlessRun() *Report {
 	shown.FaultlessRun = faultless
 	shown.AllShortest, shown.Next = r.AllShortest, r.Next
 	shown.FurtherFlaws = r.FurtherFlaws
-	shown.Exposure, shown.Remedies, shown.Diagnosis = r.Exposure, r.Remedies, r.Diagnosis
-	shown.Margin, shown.Work, shown.Single, shown.Bounded = r.Margin, r.Work, r.Single, r.Bounded
+	shown.Exposure = r.Exposure
+	shown.Remedies = r.Remedies
+	shown.Diagnosis = r.Diagnosis
+	shown.Margin = r.Margin
+	shown.Work = r.Work
+	shown.Single = r.Single
+	shown.Bounded = r.Bounded
 
 	onlyForShortest := func(note string) bool { return !slices.Contains(faultless.Notes, note) }
 	shown.Notes = slices.DeleteFunc(slices.Clone(r.Notes), onlyForShortest)

@@ -62,7 +62,8 @@ func (p *Program) CoarsenLike(other *Program) *Program {
 // It caps no ordinal, because that would be one more thing for the sizes to agree on.
 func (p *Program) openSlice(wanted []string) *Program {
 	isExact := p.whole == nil && !p.opt.forgetsStalls
-	if !p.opt.Open || !p.opt.Defined || p.opt.Bounded || !p.ranked() || !isExact {
+	isForProof := p.opt.Open && p.opt.Defined && !p.opt.Bounded
+	if !isForProof || !p.ranked() || !isExact {
 		return nil
 	}
 

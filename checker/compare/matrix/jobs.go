@@ -15,7 +15,9 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 		return nil
 	}
 	work, lease := target.workFlag(), target.FlagOf("lease")
-	if !t.Selected || !t.EveryFault || t.req.Timed || work == "" || lease == "" || params[work]+params["job-time"] != "" {
+	isWholeUntimedTable := t.Selected && t.EveryFault && !t.req.Timed
+	canVaryWork := work != "" && lease != "" && params[work]+params["job-time"] == ""
+	if !isWholeUntimedTable || !canVaryWork {
 		return nil
 	}
 	c := t.cell(target, maps.Clone(params), "none")
@@ -37,7 +39,8 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 func (t *Table) readingWork(r *row, params map[string]string, sets []faultSet) *cell {
 	target := r.column
 	isUsersMurphi := !r.GoModel && target.Entry == nil
-	if !t.req.Baseline || !isUsersMurphi || r.ReadingFlags == "" || params["workload"] != "" || len(sets) == 0 {
+	canVaryJob := r.ReadingFlags != "" && params["workload"] == ""
+	if !t.req.Baseline || !isUsersMurphi || !canVaryJob || len(sets) == 0 {
 		return nil
 	}
 

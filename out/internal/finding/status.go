@@ -101,7 +101,8 @@ func otherConditions(c *report.Compared) (texts []string) {
 	isSafe := c.Verdict() == checker.Safe.String()
 	keepsData := c.Wanted.NoDataLoss && !c.Failed()
 	for _, condition := range c.Conditions() {
-		if isSafe && condition.Kind == "" || !isSafe && keepsData {
+		isUnlisted := isSafe && condition.Kind == ""
+		if isUnlisted || !isSafe && keepsData {
 			texts = append(texts, "condition: "+condition.Sentences)
 		}
 	}

@@ -29,7 +29,9 @@ func (c *source) calculate(s *Setting, value span) {
 	}
 	digits, _ := number.FloatPrec()
 	first, last := c.at(value.start), c.at(value.end-1)
-	s.Kind, s.Value, s.Variable = Literal, number.FloatString(digits), ""
+	s.Kind = Literal
+	s.Value = number.FloatString(digits)
+	s.Variable = ""
 	s.Expression = &Expression{Text: c.text[first.start:last.end], Line: first.line, Offset: first.start, Count: number, Uses: calc.uses}
 }
 

@@ -130,7 +130,9 @@ func (f *lockFinder) isListItem(site callSite) bool {
 // leaseSetting evaluates the lease of a call.
 func (f *lockFinder) leaseSetting(site callSite, call *LockCall, lease leaseArgument) *Setting {
 	at := f.file
-	at.key, at.address, at.job = call.Key.below(lease.Name), call.Address.below(lease.Name), call.Job
+	at.key = call.Key.below(lease.Name)
+	at.address = call.Address.below(lease.Name)
+	at.job = call.Job
 	value := f.withoutConversion(lease.value, lease.Unit)
 	s := *f.addValue(at, &assignment{key: at.key, token: site.name, value: value, in: bracket{text: "(", index: site.open}})
 	f.Settings = f.Settings[:len(f.Settings)-1] // it counts only for the call's products

@@ -121,7 +121,9 @@ func (f *lockFinder) variableOf(site callSite) int {
 	}
 
 	variable := equals - 1
-	if f.language == python && f.at(variable-1).is(":") && f.beginsLine(variable-2) && !f.at(variable-2).is("else", "try", "finally") {
+	followsColon := f.language == python && f.at(variable-1).is(":")
+	isType := followsColon && f.beginsLine(variable-2) && !f.at(variable-2).is("else", "try", "finally")
+	if isType {
 		variable -= 2 // lock: Lock = ...
 	}
 	// A keyword argument has no variable, and a = b = ... has two.

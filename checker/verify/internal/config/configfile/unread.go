@@ -111,7 +111,8 @@ var lockCreators = sync.OnceValue(func() map[string]*knownCall {
 // code to acquire it, as in runLocked(lock, job) or Kotlin's lock.withLock { }.
 func (f *lockFinder) examineCreator(i int) {
 	known, open := lockCreators()[f.at(i).text], f.argumentsAfter(i)
-	if open < 0 || !f.at(i-1).is(".") || !f.isMentioned(known) || f.tracer().matches(f.chainTo(i), known.others()) {
+	isMethodCall := open >= 0 && f.at(i-1).is(".")
+	if !isMethodCall || !f.isMentioned(known) || f.tracer().matches(f.chainTo(i), known.others()) {
 		return
 	}
 

@@ -120,7 +120,10 @@ func (c *candidate) takeValue(lease *configfile.Setting) {
 		return
 	}
 	s := *c.Setting
-	s.Kind, s.Value, s.Variable, s.Expression = lease.Kind, lease.Value, "", lease.Expression
+	s.Kind = lease.Kind
+	s.Value = lease.Value
+	s.Variable = ""
+	s.Expression = lease.Expression
 	c.Setting, c.calculated = &s, true
 }
 

@@ -60,7 +60,9 @@ func (r *reader) withAllFlags(err error, request *Settings) error {
 func (s *Settings) withFlags(options []string) *Settings {
 	copied := *s
 	copied.Echo, copied.Caveats = slices.Clone(s.Echo), slices.Clone(s.Caveats)
-	copied.flags, copied.implied, copied.given = maps.Clone(s.flags), maps.Clone(s.implied), maps.Clone(s.given)
+	copied.flags = maps.Clone(s.flags)
+	copied.implied = maps.Clone(s.implied)
+	copied.given = maps.Clone(s.given)
 	copied.LoopOptions = maps.Clone(s.LoopOptions)
 	for _, o := range s.FileOptions() {
 		if slices.Contains(options, o.Name) {

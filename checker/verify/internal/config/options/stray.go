@@ -104,7 +104,8 @@ func (v *view) setAsidePossibleLeases() {
 func (v *view) dropUnusedLeases() {
 	v.dropStrayValues(func(c candidate, locks fileLocks) bool {
 		isPinned := c.in.confirmed[c.Key]
-		if c.Binding < configfile.Unused || locks.open || isPinned && locks.expires {
+		mayReachLock := c.Binding < configfile.Unused || locks.open
+		if mayReachLock || isPinned && locks.expires {
 			return false
 		}
 		v.unread[c.Key] = !isPinned
