@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -69,6 +70,9 @@ func TestDeclaredCasesExist(t *testing.T) {
 		values := map[string][]string{}
 		for _, info := range murphi.Params(must(Library(e.Name)).Peek()) {
 			values[info.Flag] = info.Values
+			for n := info.Lo; info.Values == nil && n <= info.Hi; n++ {
+				values[info.Flag] = append(values[info.Flag], strconv.FormatInt(n, 10))
+			}
 		}
 		for _, o := range e.Options() {
 			if o.Loop && o.Values != nil {

@@ -83,7 +83,8 @@ var starterEdits = []starterEdit{
 		"  phase: array", "  used: boolean;  --! owner service\n  phase: array",
 		"note_start();", "note_start(); used := false;", "holder := c;", "holder := c; used := true;",
 	}, ""},
-	{"storage rejects an equal token, and each holder writes once", []string{"t >= newest", "t > newest"}, ""},
+	// A fenced read records its token, so the write that follows has an equal one.
+	{"storage rejects an equal token, and each holder uses it once", []string{"t >= newest", "(t > newest | READS = fenced & t = newest)"}, ""},
 	{"a phase is added", []string{
 		"working, ready", "working, reading, ready",
 		"phase[c] := ready; end;", "phase[c] := reading; end;\nrule \"Think\" phase[c] = reading & !paused[c] ==> begin phase[c] := ready; end;",
