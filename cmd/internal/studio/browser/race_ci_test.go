@@ -227,7 +227,7 @@ func TestPanesWithOneVerdictHaveOneColour(t *testing.T) {
 	b.verdict("unsafe")
 	b.write("#for-text", "9")
 	b.verdict("safe")
-	b.says(".verdict", "outside this check")
+	b.says("#verdict", "outside this check")
 	b.until(`$(".selected.pane").dataset.outcome === "good" && $(".other.pane").dataset.outcome === "good" && !$(".other .scope .except")`)
 	b.shoot("one-verdict")
 
