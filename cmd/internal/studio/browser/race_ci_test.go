@@ -234,7 +234,7 @@ func TestPanesWithOneVerdictHaveOneColour(t *testing.T) {
 	// Fencing rejects the write, but does not keep the session alive.
 	b.choose("#protocol", "zkqueue")
 	b.verdict("unsafe")
-	b.until(`[".selected.pane", ".other.pane"].every((pane) => !$(pane).classList.contains("stale") && $(pane).textContent.includes("session expires"))`)
+	b.until(`[".selected.pane", ".other.pane"].every((pane) => $(pane + ":not(.stale)")?.textContent.includes("session expires"))`)
 	b.exists(".other .row.fenced")
 	b.shoot("one-run")
 }
