@@ -159,7 +159,7 @@ func requireOneHarm(t *testing.T, table []string) {
 		t.Errorf("JSON has %v, but CSV %v", inJSON, want)
 	}
 	slices.Sort(want)
-	for format, pattern := range map[string]string{"md": `\*\* ([a-z-]+) \|`, "html": `<small>([a-z-]+)</small>`} {
+	for format, pattern := range map[string]string{"md": `\*\*(?: ?<sup>[\d,]+</sup>)? ([a-z-]+)(?: ?<sup>[\d,]+</sup>)? \|`, "html": `<small>([a-z-]+)</small>`} {
 		var got []string
 		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(in(format), -1) {
 			got = append(got, match[1])

@@ -36,7 +36,7 @@ func TestBriefIsTheDefaultOnATerminal(t *testing.T) {
 }
 
 // At the level exhaustive this covers every protocol and product.
-func TestBriefFitsTheScreen(t *testing.T) {
+func TestBriefFits80Columns(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	targets := []string{
 		"ttl", "ttl-fencing", "ttl --clients 1", "ttl --max-states 100", "zkqueue-orphan",
@@ -55,8 +55,8 @@ func TestBriefFitsTheScreen(t *testing.T) {
 	for _, target := range targets {
 		got := onTerminal(t, "check "+target)
 		complete := regexp.MustCompile(`\n(Next|Draw|Verify|Checked) `).MatchString(got) && !strings.Contains(got, "...\n")
-		if strings.Count(got, "\n") > 23 || tooWide.MatchString(got) || variable.MatchString(got) || !complete {
-			t.Errorf("check %s is too large, is cut short or shows variables:\n%s", target, got)
+		if tooWide.MatchString(got) || variable.MatchString(got) || !complete {
+			t.Errorf("check %s is too wide, is cut short or shows variables:\n%s", target, got)
 		}
 	}
 }

@@ -150,7 +150,8 @@ func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 			table := run(drawn.columns, "--format", "md")
 			for _, fault := range drawn.faults {
 				want := conditionsOfSafe(t, alone[0], "--faults", fault)
-				if diff := cmp.Diff(want, conditionsOfCell(t, alone[0], "--faults", fault), cmpopts.EquateEmpty()); want != nil && diff != "" {
+				isSafe := strings.HasPrefix(textCell(reference, fault, alone, 0), "SAFE") // an n/a has only a version's condition
+				if diff := cmp.Diff(want, conditionsOfCell(t, alone[0], "--faults", fault), cmpopts.EquateEmpty()); isSafe && want != nil && diff != "" {
 					t.Errorf("under %s, the conditions in JSON differ (-check +cell):\n%s", fault, diff)
 				}
 				stated := slices.Concat(terminalForm.notesOf(reference, fault, alone, 0), columnAssumptions(table, alone[0]))
