@@ -30,7 +30,7 @@ func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
 	owesAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := owing;"}
 	restsAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := resting;"}
 	wakesOnRelease := [2]string{"then undefine holder; end;", "then undefine holder; wake(); end;"}
-	acquiresFromRest := [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting) & !has_left(c)) & isundefined(holder)"}
+	acquiresFromRest := [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"}
 	// The service grants a request that its client has abandoned, and a live session keeps that lock.
 	orphan := func(report string) [][2]string {
 		return [][2]string{
@@ -62,14 +62,22 @@ func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
 				runs(c, asleep) ==> begin reset(c); phase[c] := owing; end;
 				rule "DeleteTicket" runs(c, owing) ==> begin phase[c] := idle; end;`),
 		}, ""},
-		{"a client that locks again from another phase after it has left", [][2]string{
-			restsAfterRelease, {"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"},
-		}, "no-run-time-error"},
+		{"a correct lock whose clients lock again from another phase", [][2]string{
+			wakesOnRelease, restsAfterRelease, acquiresFromRest,
+		}, ""},
+		{"a client that would wake others by locking again from there", [][2]string{
+			restsAfterRelease, acquiresFromRest, {"    holder := c;", "holder := c; wake();"},
+		}, "recoverable"},
 		{"one that would begin a wait from another phase", [][2]string{
 			restsAfterRelease, acquiresFromRest,
 			withRules(`rule "Ask" runs(c, resting) & exists d: client do phase[d] = asleep end & has_left(c) ==> begin note_request(c); wake(); end;`),
 		}, "recoverable"},
 		{"a late grant that is reported", orphan("note_grant(c);"), "no-run-time-error"},
+		{"a late request that is reported", orphan("note_request(c);"), "no-run-time-error"},
+		{"a late grant to a client that owed a step", append(orphan("note_grant(c);"),
+			[2]string{"asked[c] := true;", "asked[c] := true; phase[c] := owing;"},
+			withRules(`rule "Log" runs(c, owing) ==> begin phase[c] := idle; end;`),
+		), "no-run-time-error"},
 		{"a late grant, as the guide writes it", orphan("if !has_left(c) then note_grant(c); end;"), "recoverable"},
 		{"a sweep while it is idle", [][2]string{withRules(`rule "Sweep" runs(c, idle) ==> begin wake(); end;`)}, "recoverable"},
 		{"a sweep in another phase, as the guide writes it", [][2]string{
@@ -91,6 +99,16 @@ func TestEveryShortModelLetsADepartedClientFinish(t *testing.T) {
 				rule "Pay" runs(c, owing) ==> begin phase[c] := idle; end;`),
 			[2]string{"-- Hazards.", `liveness "pays" forall c: client do phase[c] != owing end;` + "\n-- Hazards."})
 		clitest.ExpectViolation(t, []string{owes, "--faults", "none", "--property", "pays"}, "")
+	}
+}
+
+func TestEveryShortModelLetsAClientAcquireFromAnotherPhase(t *testing.T) {
+	for _, file := range clitest.StarterFiles {
+		rests := editedFile(t, file,
+			[2]string{"enum { idle, ", "enum { idle, resting, "},
+			[2]string{"    runs(c, idle) ", "    runs(c, resting) "},
+			withRules(`rule "Rest" runs(c, idle) ==> begin phase[c] := resting; end;`))
+		clitest.ExpectViolation(t, []string{rests, "--faults", "none"}, "")
 	}
 }
 
