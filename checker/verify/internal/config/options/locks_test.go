@@ -350,6 +350,8 @@ func TestSeveralLocks(t *testing.T) {
 		{one("symfony", "a.php", "<?php $f->createLock('a', 900);\n$f->createLock('b', null);", "?a.php:2: | gets the default | --ttl 15m;"), "default"},
 		{redisPy("store.lock('a', 9)\nstore.lock('b', timeout=None)", "?a.py:2:"+mayNever), "never"},
 		{one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)", "?a.py:2:"+mayNever), "never"},
+		{one("redis", "a.py", pythonClient+"LOCK_EX = 9\nr.set(a, t, nx=True, ex=9)\nr.setnx(b, t)", "?a.py:5: this lock never expires"), ""},
+		{one("redis", "a.py", pythonClient+"LOCK_EX = 9\nr.setnx(b, t)", "a.py:4:"+never), ""},
 
 		// A value that may reach a lock through an unknown function is checked too.
 		{redisPy("from app import app_lock\nr.lock('a', 9)\napp_lock('b', timeout=2)", "?a.py:3: app_lock.timeout 2 may be the lease | --ttl 9s;"), "--ttl 2s"},
