@@ -296,7 +296,9 @@ func (e Entry) inherit(base Entry) Entry {
 	e.Spec, e.Family = base.Spec, base.Family
 	e.Backend = cmp.Or(e.Backend, base.Backend)
 	if e.Remark == "" {
-		e.Remark, e.RemarkSuggests, e.RemarkWhen = base.Remark, base.RemarkSuggests, base.RemarkWhen
+		e.Remark = base.Remark
+		e.RemarkSuggests = base.RemarkSuggests
+		e.RemarkWhen = base.RemarkWhen
 	}
 	e.Faults = cmp.Or(e.Faults, base.Faults)
 	e.Params = overlay(base.Params, e.Params)

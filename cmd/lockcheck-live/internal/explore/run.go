@@ -147,7 +147,10 @@ func (t *tester) execute(ctx context.Context, s Schedule, m matching, playing ch
 // monotonic one, because a command computes its validity from the wall clock.
 func (r *run) discardIfStepped(step time.Duration) {
 	if step.Abs() > r.leases(0.02)+r.lag {
-		r.events, r.claims, r.ttls, r.stuck = nil, nil, nil, nil
+		r.events = nil
+		r.claims = nil
+		r.ttls = nil
+		r.stuck = nil
 		r.fail(errors.New("the system clock was stepped"))
 	}
 }
