@@ -74,9 +74,15 @@ func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
 		}, "recoverable"},
 		{"a late grant that is reported", orphan("note_grant(c);"), "no-run-time-error"},
 		{"a late request that is reported", orphan("note_request(c);"), "no-run-time-error"},
-		{"a late grant to a client that owed a step", append(orphan("note_grant(c);"),
+		{"a late grant before the client has cancelled", append(orphan("note_grant(c);"),
 			[2]string{"asked[c] := true;", "asked[c] := true; phase[c] := owing;"},
-			withRules(`rule "Log" runs(c, owing) ==> begin phase[c] := idle; end;`),
+			withRules(`rule "Cancel" runs(c, owing) ==> begin asked[c] := holds(c); phase[c] := idle; end;`),
+		), "no-run-time-error"},
+		{"a late grant of a duplicate request", append(orphan("note_grant(c);"),
+			[2]string{"reset(c); asked[c] := true;", "reset(c);"},
+			[2]string{"wake(); end;\n    reset(c);", "wake(); end; reset(c); asked[c] := true;"},
+			[2]string{"holds(c) & !asked[c] & (", "holds(c) & in_job(c) & ("},
+			[2]string{"runs(c, asleep) ==>", "false ==>"},
 		), "no-run-time-error"},
 		{"a late grant, as the guide writes it", orphan("if !has_left(c) then note_grant(c); end;"), "recoverable"},
 		{"a sweep while it is idle", [][2]string{withRules(`rule "Sweep" runs(c, idle) ==> begin wake(); end;`)}, "recoverable"},
@@ -109,6 +115,16 @@ func TestEveryShortModelLetsAClientAcquireFromAnotherPhase(t *testing.T) {
 			[2]string{"    runs(c, idle) ", "    runs(c, resting) "},
 			withRules(`rule "Rest" runs(c, idle) ==> begin phase[c] := resting; end;`))
 		clitest.ExpectViolation(t, []string{rests, "--faults", "none"}, "")
+	}
+}
+
+func TestCrashDoesNotMoveADepartedClientToItsRestingPhase(t *testing.T) {
+	for _, file := range clitest.StarterFiles[:2] {
+		rests := editedFile(t, file,
+			[2]string{"enum { idle, ", "enum { idle, resting, "},
+			[2]string{"begin phase[c] := idle;", "begin phase[c] := resting;"},
+			[2]string{"    runs(c, idle) ", "    (runs(c, idle) | runs(c, resting)) "})
+		clitest.ExpectViolation(t, []string{rests, "--fencing", "--faults", "crash"}, "")
 	}
 }
 
