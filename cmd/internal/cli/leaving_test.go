@@ -128,6 +128,28 @@ func TestCrashDoesNotMoveADepartedClientToItsRestingPhase(t *testing.T) {
 	}
 }
 
+func TestGrantThatMayBeDiscardedGetsAWarning(t *testing.T) {
+	const warning = "may grant the lock to a client that has left"
+	for grant, warns := range map[string]bool{
+		"note_grant(d);": true,
+		"give(d);":       true,
+		"if holds(c) then give(c); else give(d); end;": true,
+		"give(c);": false,
+		"if !has_left(d) then note_grant(d); end;": false,
+		"if !has_left(d) then give(d); end;":       false,
+		"if !has_left(c) then give(d); end;":       true,
+	} {
+		model := editedFile(t, clitest.StarterFiles[0],
+			[2]string{"procedure reset(", "procedure give(next: client); begin note_grant(next); end; procedure reset("},
+			withRules(`ruleset d: client do rule "HandOver" runs(c, done) & c = d & holds(c) & turns < TOP ==> begin `+grant+` end; end;`))
+		got := clitest.Run(t, "check", model, "--fencing", "--faults", "none", "--brief", "--fail-on", "untested")
+		text := strings.Join(strings.Fields(got.Out), " ")
+		if strings.Contains(text, warning) != warns || (got.Exit == cli.ExitOK) == warns {
+			t.Errorf("%s: %+v", grant, got)
+		}
+	}
+}
+
 func TestModelThatCannotFindAMissedWakeUpSaysSo(t *testing.T) {
 	const (
 		neverLeaves = "No client ever leaves"

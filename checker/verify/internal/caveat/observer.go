@@ -11,11 +11,13 @@ import (
 
 // Procedures of part/observer.murphi. They are known by name, because a model may have the part inlined.
 const (
-	noteAccept  = "note_accept"
-	noteGrant   = "note_grant"
-	noteLeave   = "note_leave"
-	noteRequest = "note_request"
-	noteStop    = "note_stop"
+	hasLeft        = "has_left"
+	noteAccept     = "note_accept"
+	noteGrant      = "note_grant"
+	noteLeave      = "note_leave"
+	noteLeaveEarly = "note_leave_early"
+	noteRequest    = "note_request"
+	noteStop       = "note_stop"
 )
 
 // Covers of part/observer.murphi.

@@ -8,15 +8,17 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// hiddenHangs warns of what keeps a model with the observer from finding a missed wake-up. Released
-// models have both gaps and pass their gates, so the caveats are of the kind that no gate rejects.
-// res is nil for figures.
+// hiddenHangs warns of what keeps a model with the observer from finding a stuck client. A gap that
+// released models have gets a caveat of the kind that no gate rejects. res is nil for figures.
 func (c check) hiddenHangs(res *checker.Result) (all report.CaveatList) {
 	hasObserver := c.procedure(noteAccept) != nil && c.procedure(noteRequest) != nil
 	if !hasObserver || res != nil && violatesKind(res, "liveness") {
 		return nil
 	}
 
+	if c.checksLiveness() {
+		all = c.discardedGrants()
+	}
 	waits := c.firstCaller(noteRequest)
 	if waits != nil && c.checksLiveness() && c.firstCaller(noteLeave) == nil {
 		problem := "No client ever leaves, so this check cannot find a waiter that is never woken."
