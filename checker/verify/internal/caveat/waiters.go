@@ -16,7 +16,8 @@ func (c check) hiddenHangs(res *checker.Result) (all report.CaveatList) {
 		return nil
 	}
 
-	if c.checksLiveness() {
+	hasRunTimeError := res != nil && slices.ContainsFunc(res.Properties, report.FailsStep) // it may be about the same grant
+	if c.checksLiveness() && !hasRunTimeError {
 		all = c.discardedGrants()
 	}
 	waits := c.firstCaller(noteRequest)
