@@ -41,7 +41,8 @@ type testedClients map[string]bool
 
 func (tested testedClients) add(n syntax.Node) {
 	f, args := syntax.Callee(n)
-	if f != nil && len(args) > 0 && (f.Name == runsFunction || f.Name == hasLeft) {
+	isTest := f != nil && (f.Name == runsFunction || f.Name == hasLeft)
+	if isTest && len(args) > 0 {
 		tested[syntax.PrintExpr(args[0])] = true
 	}
 }
