@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"lockcheck/model/effort"
@@ -12,22 +13,27 @@ import (
 // The stored tests use the Go names that their release added, and hold a table to its baseline.
 func TestReleaseGoTableKeepsItsBaseline(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	passesStoredGoTests(t, "testdata/compat/0.9.0/", "table_test.go")
-	passesStoredGoTests(t, "testdata/compat/0.10.0/", "optional_test.go")
-	passesStoredGoTests(t, "testdata/compat/0.11.0/", "fair_test.go")
-	passesStoredGoTests(t, "testdata/compat/0.12.0/", "events_test.go")
-	passesStoredGoTests(t, "testdata/compat/0.13.0/", "findings_test.go")
+	passesStoredGoTests(t, "testdata/compat/0.9.0/")
+	passesStoredGoTests(t, "testdata/compat/0.10.0/")
+	passesStoredGoTests(t, "testdata/compat/0.11.0/")
+	passesStoredGoTests(t, "testdata/compat/0.12.0/")
+	passesStoredGoTests(t, "testdata/compat/0.13.0/")
+	passesStoredGoTests(t, "testdata/compat/0.14.0/")
 }
 
-func passesStoredGoTests(t *testing.T, samples, tableTest string) {
+func passesStoredGoTests(t *testing.T, samples string) {
 	t.Helper()
 	dir := t.TempDir()
 	noError(t, os.CopyFS(dir, os.DirFS(samples)))
 
 	args := []string{"test"}
-	for _, name := range []string{"mine.go", "mine_test.go", tableTest} {
-		source := filepath.Join(dir, name)
-		noError(t, os.WriteFile(source, fileContents(t, samples+name+".txt"), 0o644))
+	stored, err := filepath.Glob(filepath.Join(dir, "*.go.txt"))
+	if len(stored) == 0 {
+		t.Fatalf("%s has no Go files (%v)", samples, err)
+	}
+	for _, name := range stored {
+		source := strings.TrimSuffix(name, ".txt")
+		noError(t, os.Rename(name, source))
 		args = append(args, source)
 	}
 

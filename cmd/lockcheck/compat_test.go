@@ -273,6 +273,43 @@ func TestThirteenthReleaseFilesOpen(t *testing.T) {
 	expect(0, own+" --wake forgets")
 }
 
+func TestFourteenthReleaseFilesOpen(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	expect := inSamplesOf(t, "0.14.0")
+	expectAfterEdit := func(want int, command, file, from, to string) {
+		t.Helper()
+		stored := fileContents(t, file)
+		if !bytes.Contains(stored, []byte(from)) {
+			t.Fatalf("%s lacks %q", file, from)
+		}
+		noError(t, os.WriteFile(file, bytes.ReplaceAll(stored, []byte(from), []byte(to)), 0o644))
+		expect(want, command)
+		noError(t, os.WriteFile(file, stored, 0o644))
+	}
+	const (
+		suite    = "compare suite.yaml --baseline suite-baseline.json"
+		table    = "compare my-lock.murphi --fencing --faults pause --clients 2 --baseline lockcheck-baseline.json"
+		redisson = "check redisson --config Jobs.java --lockWatchdogTimeout 30s --quiet --pause "
+		fenced   = "check my-lock.murphi --fencing --faults pause --quiet"
+		own      = "check own.murphi --deadlock stuck --quiet"
+	)
+	expect(0, suite, table, redisson+"15s", fenced, own, own+" --clients 3", "check redis --config take.js#takeInvoice --max-failover 40s")
+	expect(1, redisson+"25s", own+" --batch=false", "check my-heartbeat.murphi --quiet", "check redis --config take.js --max-failover 40s")
+	expect(1, "replay failed-release-v2.json", "replay failed-unlock.json", "replay lost-update.json my-lock.murphi")
+
+	expectAfterEdit(1, suite, "take.js", `"EX", 30`, `"EX", 3`)
+	expectAfterEdit(1, suite, "take.js", "new Redis();", `new Redis(); redis.set("mail", token, "EX", 45, "NX");`)
+	expectAfterEdit(1, fenced, "my-lock.murphi", "note_leave_early", "note_leave")
+	expectAfterEdit(1, table, "my-lock.murphi", "if READS = fenced then newest := token[c]; end;", "")
+	expectAfterEdit(0, own, "own.murphi", "role deferred", "role optional")
+	expectAfterEdit(1, own, "own.murphi", "role deferred", "optional")
+
+	noError(t, os.Mkdir("part", 0o755))
+	noError(t, os.Rename("part-observer.murphi", "part/observer.murphi"))
+	expect(1, fenced+" --workload rmw")
+	expect(0, fenced+" --workload rmw --reads fenced")
+}
+
 // keyPaths lists the keys of a JSON value at any depth, such as .fix.command.
 func keyPaths(prefix string, value any) (paths []string) {
 	switch value := value.(type) {
