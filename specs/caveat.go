@@ -17,6 +17,11 @@ type Caveat struct {
 	Brief   string `yaml:"-"`    // the same as a clause after the label "Assumes", or empty
 	// Fix follows Text, and says what to give. It makes the caveat a warning, which every format shows.
 	Fix string `yaml:"fix"`
+	// NamesToken marks one that says where the fencing token comes from. Such a caveat replaces
+	// such a condition, so that a product's token takes the place of its protocol's.
+	NamesToken bool `yaml:"names-token"`
+	// NotFor lists the products that do not inherit it, because they are known to meet it.
+	NotFor []string `yaml:"not-for"`
 
 	// The remaining fields limit it to some checks. An empty one imposes no limit.
 	Faults     []string          `yaml:"faults"`     // one of these kinds is enabled

@@ -103,3 +103,11 @@ func TestCaveatsOfProducts(t *testing.T) {
 		}
 	}
 }
+
+func TestProductsInheritContrasts(t *testing.T) {
+	for _, name := range []string{"zookeeper", "curator", "kazoo", "etcd-go", "etcdctl"} {
+		if e, _ := Find(name); len(e.Contrasts) != 1 {
+			t.Errorf("%s has the contrasts %v", name, e.Contrasts)
+		}
+	}
+}

@@ -97,7 +97,7 @@ type Entry struct {
 	// Prevention says, by fault kind, how a deployment avoids that fault. It is shown as a note if
 	// the counterexample has the fault, and is inherited like NotApplicable.
 	Prevention map[string]string `yaml:"prevention"`
-	// Contrasts are notes for a table that also has other kinds of lock. They are not inherited.
+	// Contrasts say what some faults need in order to lose data. A product has those of its base too.
 	Contrasts []Contrast `yaml:"contrasts"`
 	// Token says how the product's users get a fencing token, as sentences. It is shown where fencing helps.
 	Token   string   `yaml:"token"`
@@ -215,6 +215,8 @@ type Assumption struct {
 	Untimed bool `yaml:"untimed"`
 	// IsRestriction marks one that says the same as the entry's Restriction, so that a result has only one of them.
 	IsRestriction bool `yaml:"is-restriction"`
+	// NamesToken is as in [Caveat].
+	NamesToken bool `yaml:"names-token"`
 }
 
 // Applies reports whether a check with these parameters makes the assumption.
@@ -311,7 +313,9 @@ func (e Entry) inherit(base Entry) Entry {
 	e.shareWithFamily(base)
 	e.Limits = slices.Concat(base.Limits, e.Limits)
 	e.Recovery = cmp.Or(e.Recovery, base.Recovery)
-	e.Caveats = slices.Concat(base.Caveats, e.Caveats)
+	isMet := func(c Caveat) bool { return slices.Contains(c.NotFor, e.Name) }
+	e.Caveats = slices.DeleteFunc(slices.Concat(base.Caveats, e.Caveats), isMet)
+	e.Contrasts = slices.Concat(base.Contrasts, e.Contrasts)
 	if e.Restriction == "" {
 		e.Restriction, e.Restricts = base.Restriction, base.Restricts
 	}

@@ -45,6 +45,8 @@ const (
 	AboutTableFaults                        // the model lacks some faults of its table
 	AboutTableSetting                       // a setting of the table does not apply to the model
 	AboutRestriction                        // an assumption that says in other words what the [CaveatRestricted] of its lock does
+	AboutToken                              // where the fencing token comes from
+	AboutOmissions                          // it lists [Report.Omissions]
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

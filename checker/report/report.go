@@ -75,6 +75,8 @@ type Report struct {
 	CaveatList CaveatList
 	// OtherConditions are those of [Report.Conditions] that are no caveats.
 	OtherConditions []Condition
+	// Omissions are what the model leaves out of the check's faults, if it loses no data. Each follows "leaves out".
+	Omissions []string
 	// OnlyIf is a clause without which the faults of an UNSAFE cannot cause it, or is empty.
 	OnlyIf string
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two

@@ -37,7 +37,7 @@ func (r *Report) withRun(run shownRun) *Report {
 		// The search, and what qualifies its verdict.
 		Origin: r.Origin, Run: r.Run, Walks: r.Walks, Requirements: r.Requirements,
 		DecideWith: r.DecideWith, Alternatives: r.Alternatives, DurationsUndecided: r.DurationsUndecided,
-		Assumptions: r.Assumptions, CaveatList: r.CaveatList, Caveats: r.Caveats, OtherConditions: r.OtherConditions,
+		Assumptions: r.Assumptions, CaveatList: r.CaveatList, Caveats: r.Caveats, OtherConditions: r.OtherConditions, Omissions: r.Omissions,
 		Vacuous: r.Vacuous, Qualifier: r.Qualifier,
 		IdleFaults: r.IdleFaults, IdleSteps: r.IdleSteps, ReachedHazards: r.ReachedHazards,
 	}

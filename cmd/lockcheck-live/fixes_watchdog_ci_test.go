@@ -15,8 +15,8 @@ var watchdogFixes = []fixTrial{
 		"create the lock with thread_local=False, and let a watchdog thread call its reacquire()",
 	}},
 	{"Spring: your own renewals", trySpringRenewals, []string{
-		"call renewLock() from your own task, which you cancel before unlock()",
-		"set no renewal task scheduler. Call renewLock() from your own task, and cancel that before unlock()",
+		"call renewLock() from your own task, catch its errors, and cancel the task before unlock()",
+		"set no renewal task scheduler. Call renewLock() from your own task, catch its errors, and cancel the task before unlock()",
 	}},
 }
 
@@ -49,5 +49,14 @@ func trySpringRenewals(t *testing.T) {
 			t.Errorf("%s does not renew a lock that is held", renewer)
 		}
 		return renewedAfter
+	})
+
+	// Java cancels a periodic task that throws, so one failed renewal would be the last.
+	expectCure(t, "catch of the task's errors", func(fixed bool) bool {
+		r.do("FLUSHALL")
+		cmd := exec.Command("java", "-cp", dir+":"+dir+"/lib/*", "FailedRenewal", s.Addr, strconv.FormatBool(fixed))
+		var renewedAgain bool
+		must(fmt.Sscan(string(must(cmd.Output())(t)), &renewedAgain))(t)
+		return !renewedAgain
 	})
 }

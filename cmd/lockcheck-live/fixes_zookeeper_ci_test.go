@@ -4,6 +4,8 @@ package main
 
 import (
 	"errors"
+	"fmt"
+	"os/exec"
 	"strconv"
 	"strings"
 	"testing"
@@ -11,6 +13,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/specs"
 )
 
 var zooKeeperFixes = []fixTrial{
@@ -19,6 +22,7 @@ var zooKeeperFixes = []fixTrial{
 		"use the czxid of your own znode as the token",
 		"the parent is never removed",
 	}},
+	{"Curator: sequence numbers", tryCuratorsParent, nil},
 	{"ZooKeeper: a retried delete", tryRetriedDelete, []string{"a delete is retried until it succeeds or the znode is gone"}},
 }
 
@@ -50,6 +54,20 @@ func tryCzxid(t *testing.T) {
 	sequence, czxid := hold()
 	expectHarm(t, "the sequence number", staleWriteLands(t, oldSequence, sequence))
 	expectNoHarm(t, "the czxid", staleWriteLands(t, oldCzxid, czxid))
+}
+
+// Nobody deletes the parent here: Curator creates a container, which the server removes once it is idle.
+func tryCuratorsParent(t *testing.T) {
+	dir := javaFixes(t)
+	cmd := exec.Command("java", "-cp", dir+":"+dir+"/lib/*", "CuratorTokens", startServer(t, server.ZooKeeper.Stock()).Addr)
+	var oldSequence, oldCzxid, sequence, czxid int64
+	must(fmt.Sscan(string(must(cmd.Output())(t)), &oldSequence, &oldCzxid, &sequence, &czxid))(t)
+	expectHarm(t, "the sequence number", staleWriteLands(t, 1+oldSequence, 1+sequence))
+	expectNoHarm(t, "the czxid", staleWriteLands(t, oldCzxid, czxid))
+
+	if curator, _ := specs.Find("curator"); curator.Params["parent"] != "container" {
+		t.Errorf("the catalogue has --parent %q", curator.Params["parent"])
+	}
 }
 
 // A's first delete is lost, or else its response is.

@@ -98,7 +98,6 @@ var zkqueue = family{
 		"resend":    {"no": "a deletion that is lost leaves the node behind; the code retries it"},
 		"session":   {"recreated": "a client that continues in a new session no longer holds the lock; choose keeps"},
 		"lost":      {"timer-keeps-node": "a node from an earlier session does not belong to the new one"},
-		"parent":    {"container": "sequence numbers restart when an empty parent is removed; the code creates a persistent parent"},
 		"token":     {"sequence": "sequence numbers restart with a new parent; the code uses the czxid"},
 	},
 	numbers: func(q Question, v values) error {

@@ -11,7 +11,7 @@ not-applicable:
   clock-jump: {reason: "the server's expiry uses a monotonic clock in etcd 3.5 and later; a jump of the client's clock is not modelled, and can cost jetcd its lease", assumes: the server runs etcd 3.5 or later, more: "A jump of the client's clock is not modelled, and can cost jetcd its lease.", source: etcd-io/etcd server/lease/lease.go}
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
-contrasts: &session-expires
+contrasts:
   - {faults: [loss, partition, restart, failover], only-if: the fault lasts until the session expires}
 conditions:
   - {faults: [restart, failover], assumes: the cluster keeps its data}
@@ -204,7 +204,6 @@ notes:
 versions: etcd client 3.5 to 3.7, server from 3.5.13
 run-against: etcd client 3.7.3, server 3.4
 verdict: unsafe
-contrasts: *session-expires
 token: Use the create revision of Mutex.Key() as the token; for data in etcd, put Mutex.IsOwner() in each transaction.
 caveats:
   - {kind: assumed, when: {recheck: "yes"}, faults: [pause, freeze, partition, renewal-stops, reap], assumes: the client is 3.5 or later, text: "For 3.4, use --recheck no."}

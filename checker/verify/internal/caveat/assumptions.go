@@ -152,6 +152,8 @@ func (c check) mainAssumption() report.CaveatList {
 	noun, topic := "this assumption", report.Topic(0)
 	if assumes.IsRestriction {
 		noun, topic = "the restriction", report.AboutRestriction
+	} else if assumes.NamesToken {
+		topic = report.AboutToken
 	}
 	caveat := report.Assumption(report.CaveatPrecondition, assumes.That, "")
 	if len(assumes.Unless) > 0 {

@@ -28,12 +28,17 @@ func (c check) addConditions(r *report.Report) {
 		}
 	}
 	r.OtherConditions = append(r.OtherConditions, c.markedConditions()...)
+	r.Omissions = c.leftOut()
 }
 
 // markedConditions returns the catalogue's conditions for a library lock, or else the model's own assumptions.
 func (c check) markedConditions() (all []report.Condition) {
 	if c.Library {
+		hasOwnToken := slices.ContainsFunc(c.assumptions(), func(caveat report.Caveat) bool { return caveat.About == report.AboutToken })
 		for _, marked := range c.Entry.ConditionsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed) {
+			if marked.NamesToken && hasOwnToken {
+				continue
+			}
 			all = append(all, report.Assumed(marked.Assumes, marked.Text))
 		}
 		return all

@@ -39,7 +39,10 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 		r.Notes = append(r.Notes, note)
 		if exemption.Assumes != "" { // which says the same
 			r.Background = append(r.Background, note)
-			r.OtherConditions = append(r.OtherConditions, report.Assumed(exemption.Assumes, exemption.More))
+			condition := report.Assumed(exemption.Assumes, exemption.More)
+			if !slices.Contains(r.OtherConditions, condition) { // several faults may share it
+				r.OtherConditions = append(r.OtherConditions, condition)
+			}
 		}
 		actsAs = cmp.Or(actsAs, exemption.ActsAs)
 	}
@@ -93,19 +96,25 @@ func NotModelled(kinds []string) report.Caveat {
 	return report.Labelled(report.CaveatUntested, "the model has no "+phrase.Or(kinds)+" fault.")
 }
 
-// omissions returns what the model leaves out of the enabled faults. A text that
+// leftOut returns what the model leaves out of the enabled faults. A text that
 // concerns nothing in particular may concern any check.
-func (c check) omissions() report.CaveatList {
-	var texts []string
+func (c check) leftOut() (texts []string) {
 	for _, text := range c.Model.Head.LeavesOut {
 		if kinds := Concerns(c.Model, text); kinds == nil || c.enables(kinds) {
 			texts = append(texts, text)
 		}
 	}
+	return texts
+}
+
+// omissions returns the caveat for [check.leftOut], or nil.
+func (c check) omissions() report.CaveatList {
+	texts := c.leftOut()
 	if texts == nil {
 		return nil
 	}
-	return list(report.CaveatUntested, "The model leaves out "+strings.Join(texts, "; ")+".")
+	text := "The model leaves out " + strings.Join(texts, "; ") + "."
+	return report.CaveatList{{Kind: report.CaveatUntested, Text: text, About: report.AboutOmissions}}
 }
 
 // faultWords are the words for a fault kind that do not contain its name.

@@ -28,13 +28,26 @@ final class FailedUnlock {
     return redis.ttl("locks:job") > 600;
   }
 
-  public static void main(String[] args) {
-    var address = URI.create("redis://" + args[0]);
+  static RedisLockRegistry registryAt(URI address) {
     var connections = new JedisConnectionFactory(
         new RedisStandaloneConfiguration(address.getHost(), address.getPort()),
         JedisClientConfiguration.builder().readTimeout(Duration.ofMinutes(3)).build());
     connections.afterPropertiesSet();
-    var registry = new RedisLockRegistry(connections, "locks", Duration.ofHours(1).toMillis());
+    return new RedisLockRegistry(connections, "locks", Duration.ofHours(1).toMillis());
+  }
+
+  /** The task that the fix describes. */
+  static void renew(RedisLockRegistry registry) {
+    try {
+      registry.renewLock("job");
+    } catch (RuntimeException error) {
+      System.err.println("the renewal failed: " + error);
+    }
+  }
+
+  public static void main(String[] args) {
+    var address = URI.create("redis://" + args[0]);
+    var registry = registryAt(address);
     boolean ownTask = args[1].equals("own");
     if (!ownTask) {
       registry.setRenewalTaskScheduler(new ConcurrentTaskScheduler(TIMERS));
@@ -45,7 +58,7 @@ final class FailedUnlock {
       lock.lock();
       ScheduledFuture<?> task = null;
       if (ownTask) {
-        task = TIMERS.scheduleWithFixedDelay(() -> registry.renewLock("job"), 20, 20, TimeUnit.MINUTES);
+        task = TIMERS.scheduleWithFixedDelay(() -> renew(registry), 20, 20, TimeUnit.MINUTES);
       }
       boolean before = isRenewed(redis);
 

@@ -1,0 +1,104 @@
+package caveat_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+)
+
+type flags = map[string]string
+
+func checkLibrary(t *testing.T, name string, req verify.Request) *report.Report {
+	t.Helper()
+	target, err := verify.Library(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := target.Plan(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := plan.Check(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// conditionsAbout returns the conditions of a result that contain one of some words.
+func conditionsAbout(r *report.Report, words ...string) (texts []string) {
+	for _, condition := range r.Conditions() {
+		if slices.ContainsFunc(words, func(word string) bool { return strings.Contains(condition.Text, word) }) {
+			texts = append(texts, condition.Text)
+		}
+	}
+	return texts
+}
+
+func TestFencedLockNamesItsTokenOnce(t *testing.T) {
+	const script = "the token comes from the script that sets the key, not from a later INCR"
+	const czxid = "the token is the czxid of the holder's znode, not its sequence number"
+	for _, c := range []struct {
+		name   string
+		params flags
+		want   string
+	}{
+		{"ttl-fencing", nil, script},
+		{"ttl", nil, script},
+		{"zkqueue-fencing", nil, czxid},
+		{"curator", nil, czxid},
+		{"kazoo", flags{"token": "sequence"}, "the lock's parent znode is never removed"},
+		{"redis", nil, "the token is issued only while the lock is yours"},
+		{"redisson", nil, "you use the token of RFencedLock.lockAndGetToken()"},
+		{"redisson-fenced", nil, "storage checks the token from lockAndGetToken(), and no unlock arrives after the same thread's next lock"},
+	} {
+		r := checkLibrary(t, c.name, verify.Request{Fencing: true, Faults: "none", Params: c.params})
+		got := conditionsAbout(r, "the token comes", "the token is", "lockAndGetToken", "parent")
+		if !slices.Equal(got, []string{c.want}) {
+			t.Errorf("%s %v: %q", c.name, c.params, got)
+		}
+
+		// --fail-on sees only caveats, so a released gate still passes.
+		isCaveat := func(caveat report.Caveat) bool { return caveat.Condition == script || caveat.Condition == czxid }
+		if slices.ContainsFunc(r.CaveatList, isCaveat) {
+			t.Errorf("%s has its token as a caveat", c.name)
+		}
+	}
+
+	if got := conditionsAbout(checkLibrary(t, "ttl", verify.Request{Faults: "none"}), "token"); got != nil {
+		t.Errorf("without fencing: %q", got)
+	}
+}
+
+func TestCuratorsParentIsAContainer(t *testing.T) {
+	sequence := checkLibrary(t, "curator", verify.Request{Fencing: true, Faults: "none", Params: flags{"token": "sequence"}})
+	if sequence.Result.Verdict != checker.Unsafe {
+		t.Errorf("sequence numbers as tokens are %s", sequence.Result.Verdict)
+	}
+
+	for name, want := range map[string]int{"curator": 0, "zookeeper": 1} {
+		r := checkLibrary(t, name, verify.Request{Faults: "none", Params: flags{"parent": "container"}, Properties: []string{"no-wrong-release"}})
+		if got := conditionsAbout(r, "GUID"); len(got) != want {
+			t.Errorf("%s assumes %q", name, got)
+		}
+	}
+}
+
+func TestRedlockIsImmuneToAFailoverOnlyWithoutReplicas(t *testing.T) {
+	r := checkLibrary(t, "redsync", verify.Request{Faults: "failover,stale-leader", Params: flags{"nodes": "1"}})
+	if len(r.OtherConditions) != 1 || r.OtherConditions[0].Text != "no node has a replica" {
+		t.Errorf("got %v", r.OtherConditions)
+	}
+}
+
+func TestLesserHarmHasTheOmissionsOfItsFaults(t *testing.T) {
+	for name, want := range map[string][]string{"ttl-fencing": {"duplicate responses and renewals"}, "ttl": nil} { // ttl loses data
+		if got := checkLibrary(t, name, verify.Request{Faults: "duplicate"}).Omissions; !slices.Equal(got, want) {
+			t.Errorf("%s: %q", name, got)
+		}
+	}
+}
