@@ -11,7 +11,7 @@ import (
 func (b *Batch) runGoModel(ctx context.Context, j *job, shares int) error {
 	check := &b.checks[j.checks[0]]
 	req := check.Request
-	req.Workers = int64(max(b.opt.Workers/shares, 1))
+	req.Workers = b.workersFor(check, shares)
 	req.Memory = b.opt.Memory / int64(shares)
 	req.SliceAfter = 0 // a slice needs to read the model's rules
 	req.Progress = b.opt.Progress.searching(check.Name)

@@ -154,6 +154,11 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: b.internCaveats(r.CaveatList), Result: compact}
 	abridged.Vacuous, abridged.Clients, abridged.IdleFaults, abridged.DurationsUndecided = r.Vacuous, r.Clients, r.IdleFaults, r.DurationsUndecided // gates read them
 	abridged.ReachedHazards = r.ReachedHazards
+
+	// A table makes its notes from these.
+	abridged.OtherConditions = r.OtherConditions
+	abridged.Omissions = r.Omissions
+	abridged.OnlyIf = r.OnlyIf
 	return abridged, func() *report.Report {
 		// Both calls succeeded before, and a target reads its files only once.
 		p, err := b.plan(j)

@@ -23,6 +23,17 @@ func (b *Batch) waves() [2][]*job {
 	return [2][]*job{ordinary, large}
 }
 
+// workersFor returns the workers of a check that is one of several at once. A cell that combines faults
+// is far larger than the rest of its row, and outlasts them. So it gets every core, unless the user has
+// limited the workers or the memory, of which each worker needs some.
+func (b *Batch) workersFor(check *suite.Check, atOnce int) int64 {
+	isLimited := b.given.Workers != 0 || b.given.Memory != 0
+	if check.Subsets > 0 && !isLimited {
+		return int64(b.opt.Workers)
+	}
+	return int64(max(b.opt.Workers/atOnce, 1))
+}
+
 // firstCheck returns the check that stands for a job. The others make the same request.
 func (b *Batch) firstCheck(j *job) *suite.Check { return &b.checks[j.checks[0]] }
 

@@ -2,8 +2,11 @@ package batch
 
 import (
 	"iter"
+	"runtime"
 	"slices"
 	"testing"
+
+	"lockcheck/checker/compare/suite"
 )
 
 func TestRowsStayWithOneGoroutine(t *testing.T) {
@@ -57,5 +60,24 @@ func TestSearchWithinAStateLimitIsShared(t *testing.T) {
 	}
 	if free, ample, tight := c.Checks[0].Report.Result, c.Checks[1].Report.Result, c.Checks[2].Report.Result; ample.States != free.States || tight.Limit == nil {
 		t.Errorf("got %d, %d and %d states", free.States, ample.States, tight.States)
+	}
+}
+
+func TestCombinedCellGetsEveryCoreUnlessTheUserSetsLimits(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(4))
+	single, combined := &suite.Check{}, &suite.Check{Subsets: 2}
+	for _, c := range []struct {
+		opt   Options
+		check *suite.Check
+		want  int64
+	}{
+		{Options{}, single, 1},
+		{Options{}, combined, 4},
+		{Options{Workers: 8}, combined, 2},
+		{Options{Memory: 1 << 30}, combined, 1},
+	} {
+		if got := New(&suite.Suite{}, c.opt).workersFor(c.check, 4); got != c.want {
+			t.Errorf("%+v, %d subsets: %d workers, want %d", c.opt, c.check.Subsets, got, c.want)
+		}
 	}
 }
