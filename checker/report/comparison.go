@@ -15,6 +15,7 @@ type Comparison struct {
 	Tool   string // name and version of the program
 	Suite  string // file name without directories; empty if there is no suite file
 	Checks []Compared
+	Matrix *Matrix // the table whose cells the checks are, or nil
 
 	Baseline string   // slash-separated path of the baseline, or empty
 	Surplus  []string // checks that only the baseline has

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"slices"
+
 	"lockcheck/checker"
 	"lockcheck/checker/report/words"
 )
@@ -15,6 +17,20 @@ type Gate struct {
 	Expect string   // a verdict, [NoDataLoss], or empty
 	Notes  []string // the failures, for formats that have no other place for them
 	Hint   string   // what to do about the undecided cells, in sentences, or empty
+}
+
+// Passes reports whether every cell is decided and as expected.
+func (g *Gate) Passes() bool {
+	tally := g.Tally()
+	return tally.Differ == 0 && tally.Open == 0
+}
+
+// PassesWithoutThirdClient is [Gate.Passes], except that it accepts what only a third client can do.
+func (g *Gate) PassesWithoutThirdClient() bool {
+	isOwnError := func(d Difference) bool { return d.Severity == Error && d.With == "" }
+	return !slices.ContainsFunc(g.Checks, func(c Compared) bool {
+		return slices.ContainsFunc(c.Differences, isOwnError) || c.Open() && !c.Failed()
+	})
 }
 
 // GuardsData reports whether [NoDataLoss] needs a property to hold. It needs a model's own invariants

@@ -27,6 +27,9 @@ type Matrix struct {
 	CheckedWith map[string]TableSetting
 	// Restated lists those of the Notes that only repeat the conditions of the cells.
 	Restated []string
+	// SizeFlags are those of --pause, --delay and --clock-jump that have replaced the default rows, and
+	// DroppedFaults the kinds that the table would have without them.
+	SizeFlags, DroppedFaults []string
 }
 
 // A TableSetting is a size or a flag that a table was checked with.
@@ -82,6 +85,9 @@ type MatrixRow struct {
 	// Lease and JobTime are set in a timed table, where the protocols' defaults differ. They are
 	// durations, or "none" for a lock without a lease and "any" for a job without a bound.
 	Lease, JobTime string
+	// NeedsShortJob says that the protocol is SAFE where another is UNSAFE, but with a default job of
+	// 0s, and not with a long one. It is only for people.
+	NeedsShortJob bool
 
 	// Worst is the most severe property that is checked. If empty, all count alike.
 	// Every property that stands for lost data counts as it does.
@@ -111,6 +117,10 @@ type MatrixCell struct {
 	Property string // Harm, or else the violation that "lockcheck check" shows
 	Why      string // what is undecided and why, or that Steps and Command are those of fewer faults
 	Command  string // the arguments of "lockcheck check" that repeat the check
+
+	// AddedFlags, each with its value, are those that a cell for another job has beyond its table's.
+	// OmittedFlags are those of the table that it lacks.
+	AddedFlags, OmittedFlags []string
 
 	Qualifier Qualifier        // of a "safe"
 	Worst     checker.Decision // for [MatrixRow.Worst]

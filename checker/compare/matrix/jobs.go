@@ -1,10 +1,14 @@
 package matrix
 
 import (
+	"cmp"
+	"context"
 	"maps"
 	"slices"
 
+	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 )
 
 // This file has the cells that vary the job, and not the faults.
@@ -16,12 +20,15 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 	}
 	work, lease := target.workFlag(), target.FlagOf("lease")
 	isWholeUntimedTable := t.Selected && t.EveryFault && !t.req.Timed
-	canVaryWork := work != "" && lease != "" && params[work]+params["job-time"] == ""
+	canVaryWork := work != "" && lease != "" && !target.hasGivenJobTime()
 	if !isWholeUntimedTable || !canVaryWork {
 		return nil
 	}
 	c := t.cell(target, maps.Clone(params), "none")
-	c.request.Request.Timed, c.request.Request.Params[work] = true, "2*"+lease
+	slow := setting{work, "2*" + lease}
+	c.request.Request.Timed = true
+	c.request.Request.Params[slow.flag] = slow.value
+	c.MatrixCell = &report.MatrixCell{AddedFlags: texts([]setting{{"faults", "none"}, timed, slow})}
 	if _, err := t.plan(target, c); err != nil { // the model refuses such work
 		return nil
 	}
@@ -44,17 +51,31 @@ func (t *Table) readingWork(r *row, params map[string]string, sets []faultSet) *
 		return nil
 	}
 
+	faults := sets[widest(sets)].flag
+	added := []setting{{"faults", faults}, {"workload", "rmw"}}
 	params = maps.Clone(params)
 	params["workload"] = "rmw"
 	if reads, _ := target.param("reads"); slices.Contains(reads.Values, "fenced") && params["reads"] == "" {
 		params["reads"] = "fenced"
+		added = append(added, setting{"reads", "fenced"})
 	}
-	// A proof may fail for this job alone, and an undecided cell cannot be stored.
-	maps.DeleteFunc(params, target.NeedsProof)
 
-	c := t.cell(target, params, sets[widest(sets)].flag)
-	c.request.Expect.Text = ""         // the user expects that of the table's own job
-	c.request.Request.Properties = nil // a selection for that job would leave out lost updates
+	// A proof may fail for this job alone, and an undecided cell cannot be stored.
+	var omitted []string
+	for _, flag := range slices.Sorted(maps.Keys(params)) {
+		if target.NeedsProof(flag, params[flag]) {
+			omitted = append(omitted, "--"+flag)
+			delete(params, flag)
+		}
+	}
+
+	c := t.cell(target, params, faults)
+	c.request.Expect.Text = "" // the user expects that of the table's own job
+	if len(t.req.Properties) > 0 {
+		c.request.Request.Properties = nil // a selection for that job would leave out lost updates
+		omitted = append(omitted, "--property")
+	}
+	c.MatrixCell = &report.MatrixCell{AddedFlags: texts(added), OmittedFlags: omitted}
 	if _, err := t.plan(target, c); err != nil {
 		return nil
 	}
@@ -71,4 +92,44 @@ func (t *Table) noteMissingRow(job string) {
 	if !slices.Contains(t.Notes, note) {
 		t.Notes = append(t.Notes, note)
 	}
+}
+
+// tryLongJobs sets NeedsShortJob. Most locks have a default job of 0s, with which a lease withstands
+// any pause that is shorter than itself. That must not rank it above a lock whose job may take long.
+func (t *Table) tryLongJobs(ctx context.Context, b *batch.Batch) error {
+	var searches followUps
+	for _, r := range t.rows {
+		if r.JobTime != "0s" || r.column.hasGivenJobTime() {
+			continue
+		}
+		for _, c := range r.faultCells() {
+			if !t.outranksAnother(c) {
+				continue
+			}
+			check := c.request
+			check.Request.Params = maps.Clone(check.Request.Params)
+			check.Request.Params[r.column.workFlag()] = "2*" + r.column.FlagOf("lease")
+			check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
+			searches.add(check, func(long *report.Compared) {
+				if long.Verdict() != words.Safe { // also if it is undecided
+					r.NeedsShortJob = true
+				}
+			})
+		}
+	}
+	return searches.run(ctx, b)
+}
+
+func (c *column) hasGivenJobTime() bool {
+	return c.params[c.workFlag()] != "" || c.params["job-time"] != ""
+}
+
+// outranksAnother reports whether a cell is SAFE under faults that make another protocol UNSAFE.
+func (t *Table) outranksAnother(c *cell) bool {
+	isUnsafe := func(r *row) bool {
+		other := r.Cell(c.Faults)
+		return other != nil && other.Verdict == words.Unsafe
+	}
+	isSafe := c.Verdict == words.Safe && c.Qualifier.Mark != report.NotApplicable
+	return isSafe && slices.ContainsFunc(t.rows, isUnsafe)
 }

@@ -107,15 +107,16 @@ func New(req Request) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.columns = columns
 	t.addSingleFaults()
 	t.EveryFault = t.req.Faults == ""
 	if t.faults, err = parseFaults(t.req.Faults, columns); err != nil {
 		return nil, err
 	}
-	t.columns = columns
 	if err := t.resolveSettings(); err != nil {
 		return nil, err
 	}
+	t.noteOtherFlags()
 	var omitted error
 	seen := map[string]bool{} // specs
 	for _, target := range columns {
@@ -147,6 +148,9 @@ func New(req Request) (*Table, error) {
 		return nil, fmt.Errorf("--property: no protocol has it: %w", omitted)
 	} else if len(t.Rows) == 0 {
 		return nil, omitted
+	}
+	if req.Faults == "" && request.HasSizedFault(&req.Request) {
+		t.recordDroppedFaults()
 	}
 	if !t.Selected && slices.ContainsFunc(t.Suite.Checks, func(c suite.Check) bool { return c.Subsets > 0 }) {
 		t.Notes = append(t.Notes, "Where one fault suffices, the steps under combined faults may be those under that fault.")
@@ -342,11 +346,11 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		add(c, &r.Cells[i], set.label)
 	}
 	if c := t.slowWork(target, params); c != nil {
-		r.SlowWork = &report.MatrixCell{}
+		r.SlowWork = c.MatrixCell
 		add(c, r.SlowWork, report.SlowWork)
 	}
 	if c := t.readingWork(r, params, sets); c != nil {
-		r.ReadingWork = &report.MatrixCell{}
+		r.ReadingWork = c.MatrixCell
 		add(c, r.ReadingWork, report.ReadingWork)
 	}
 }

@@ -105,6 +105,18 @@ func BenchmarkFourProtocols(b *testing.B) {
 	}
 }
 
+// Its last cell is the largest. With idle cores, it shows whether that cell uses them.
+func BenchmarkCoreTableWithThreeClients(b *testing.B) {
+	req := Request{Protocols: []string{"ttl", "ttl-fencing", "redlock", "zkqueue", "zkqueue-fencing"}}
+	req.Params = map[string]string{"clients": "3"}
+	for b.Loop() {
+		table := layOut(b, req)
+		if err := table.Run(b.Context(), batch.New(&table.Suite, batch.Options{Infer: true}), func(int) {}); err != nil {
+			b.Fatal(err)
+		}
+	}
+}
+
 // The search of all faults stops at the minor violation, long before the severe one.
 func TestCombinedFaultsNameTheMostSevereViolation(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "m.murphi")

@@ -77,8 +77,7 @@ func (t *Table) gapOf(s setting, target *column, plan *verify.Plan) (g gap, cove
 
 	case s.flag == "job-time" || t.isWorkFlag(s.flag):
 		g.timing = true
-		givenByOtherFlag := target.params[target.workFlag()] != "" || target.params["job-time"] != ""
-		return g, givenByOtherFlag || target.allowsAnyJobTime(plan)
+		return g, target.hasGivenJobTime() || target.allowsAnyJobTime(plan)
 
 	case s.flag == "ttl":
 		g.timing = true

@@ -30,46 +30,6 @@ func listsFault(faults, kind string) bool {
 // leavesKindsToModel reports whether a value of --faults is a keyword whose kinds depend on the model.
 func leavesKindsToModel(faults string) bool { return faults == "all" || faults == "default" }
 
-// addSingleFaults turns --pause, --delay and --clock-jump into faults of the table. Each means one such fault
-// of at most that length, which takes a timed check.
-func (t *Table) addSingleFaults() {
-	for _, fault := range request.SizedFaults(&t.req.Request) {
-		if *fault.Size == "" {
-			continue
-		}
-		t.req.Timed = true
-		t.req.Faults = withOneFault(t.req.Faults, fault.Kind)
-		bounded := "a " + fault.Kind + " lasts"
-		if fault.Kind == "clock-jump" {
-			bounded = "a clock jumps by"
-		}
-		t.Notes = append(t.Notes, fmt.Sprintf("Timed: %s at most %s.", bounded, *fault.Size))
-	}
-}
-
-// withOneFault returns a value of --faults that allows one fault of a kind. It keeps a count that
-// the user gave, as in "pause=2".
-func withOneFault(faults, kind string) string {
-	items := strings.FieldsFunc(faults, func(r rune) bool { return r == ',' })
-	withoutCount := slices.IndexFunc(items, func(item string) bool { return strings.EqualFold(strings.TrimSpace(item), kind) })
-	if withoutCount >= 0 {
-		items[withoutCount] = kind + "=1"
-	} else if !listsFault(faults, kind) {
-		items = append(items, kind+"=1")
-	}
-	return strings.Join(items, ",")
-}
-
-// lengthIn returns length, the value of a flag such as --pause, if a cell's faults include that kind.
-// Otherwise it returns "", because the flag would add its fault to the cell.
-func lengthIn(faults string, target *column, kind, length string) string {
-	implied := leavesKindsToModel(faults) && slices.Contains(target.FaultKinds(), kind)
-	if implied || listsFault(faults, kind) {
-		return length
-	}
-	return ""
-}
-
 // resolveSettings gives each column the requested parameters that apply to it, and
 // notes the others. A setting that applies to no column is an error.
 func (t *Table) resolveSettings() error {
@@ -85,6 +45,26 @@ func (t *Table) resolveSettings() error {
 		return t.apply(fencing, (*column).enableFencing)
 	}
 	return nil
+}
+
+// noteOtherFlags states the flags that every column takes as they are, and that can change a verdict.
+// The matrix has a field for those of --property.
+func (t *Table) noteOtherFlags() {
+	var given []setting
+	for _, file := range t.req.ConfigFiles {
+		given = append(given, setting{"config", strings.TrimSuffix(file.Name+"#"+file.Selector, "#")})
+	}
+	impliedBySize := request.HasSizedFault(&t.req.Request) && !t.hasSeveralRows()
+	if t.req.Timed && !impliedBySize {
+		given = append(given, timed)
+	}
+	if t.req.Untimed {
+		given = append(given, setting{"timing", "any"})
+	}
+
+	for _, s := range given {
+		t.noteSetting(s.String(), report.TableSetting{Text: s.String()})
+	}
 }
 
 // applyParam offers a parameter to every column, and records whether any takes it as a duration.
@@ -292,7 +272,10 @@ func (s setting) String() string {
 	return "--" + s.flag + " " + phrase.Shell(s.value)
 }
 
-var fencing = setting{flag: "fencing"}
+var (
+	fencing = setting{flag: "fencing"}
+	timed   = setting{"timing", "bounded"}
+)
 
 // texts returns the String of each item.
 func texts[T fmt.Stringer](list []T) (all []string) {

@@ -232,11 +232,12 @@ func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {
 		"ttl redlock --ttl 30s --pause 20s":                true,
 		"ttl redlock --ttl 30s --pause 20s --job-time 15s": false,
 		"ttl redlock --ttl 30s --pause 40s":                false, // both are UNSAFE
-		"ttl zkqueue --ttl 30s --pause 20s":                false, // a session is renewed
+		"ttl zkqueue --ttl 30s --pause 25s":                true,  // ttl has a job of 0s
+		"ttl zkqueue --ttl 30s --pause 25s --job-time 5s":  false,
 	} {
 		headline, _, _ := strings.Cut(clitest.Run(t, strings.Fields("compare "+args)...).Out, "\n\n")
 		refuses := strings.HasPrefix(headline, refusal) && strings.Contains(headline, "--job-time")
-		if refuses != want || refuses && strings.Contains(headline, "SAFE") {
+		if refuses != want || refuses && strings.Contains(headline, "is SAFE") {
 			t.Errorf("%s: %s", args, headline)
 		}
 	}

@@ -94,6 +94,7 @@ type GridRow struct {
 	Heading string
 	Group   string // what fails; set on the first row of a group
 	Cells   []*report.MatrixCell
+	Note    string // the number of the note that has the row's further flags, or empty
 }
 
 // GridOf lays out a matrix. A few selected protocols are the columns, and the

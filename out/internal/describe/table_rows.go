@@ -80,9 +80,11 @@ func (r GridRow) Meaning() string {
 	return FaultMeaning(r.Heading)
 }
 
-// Label says what happens in a row and what --faults calls it: "nothing fails (none)". It is
-// shorter than [GridRow.Meaning], because a table of five locks leaves it only 26 columns.
-func (r GridRow) Label() string {
+// Label says what happens in a row and what --faults calls it, before the number of any note: "nothing fails
+// (none)". It is shorter than [GridRow.Meaning], because a table of five locks leaves it only 26 columns.
+func (r GridRow) Label() string { return strings.TrimSpace(r.label() + " " + r.Note) }
+
+func (r GridRow) label() string {
 	switch r.Heading {
 	case report.SlowWork:
 		return "job over lease (--work)"

@@ -41,7 +41,7 @@ func libraryNotes(m *report.Matrix) (notes []string) {
 // verdictLimits returns the notes that keep a reader from taking an UNSAFE or a SAFE for more than it is.
 func verdictLimits(m *report.Matrix) (notes []string) {
 	if slices.ContainsFunc(m.Rows, breaksUnderUnboundedFault) {
-		notes = append(notes, "A pause or delay may last any time, so it can outlast a lease or session. To check yours, add --pause or --delay.")
+		notes = append(notes, "A pause or delay may last any time, so it can outlast a lease or session. To check yours, run a second table with --pause or --delay.")
 	}
 	isFenced := func(row report.MatrixRow) bool { return row.Fenced }
 	if slices.ContainsFunc(m.Rows, isFenced) && len(m.Properties) == 0 {
@@ -60,9 +60,6 @@ func breaksUnderUnboundedFault(row report.MatrixRow) bool {
 
 // scopeNotes says what a table has checked and what it has not, other than its sizes and settings.
 func scopeNotes(m *report.Matrix) (notes []string) {
-	if len(m.Properties) > 0 {
-		notes = append(notes, "Properties: "+strings.Join(m.Properties, ", ")+".")
-	}
 	unchecked := 0
 	for _, row := range m.Rows {
 		unchecked += len(filter(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "" }))
@@ -94,6 +91,9 @@ func checkedPhrase(m *report.Matrix) string {
 			forAll = append(forAll, setting.Text)
 		}
 	}
+	for _, name := range m.Properties {
+		forAll = append(forAll, "--property "+phrase.Shell(name))
+	}
 	clauses := append(nonEmpty(phrase.And(forAll)), forSome...)
 	if len(clauses) == 0 {
 		return ""
@@ -108,7 +108,7 @@ func exemptions(m *report.Matrix) (sentences []string) {
 	names := map[reason][]string{}
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
-			if c.Qualifier.Mark != report.NotApplicable {
+			if c.Qualifier.Mark != report.NotApplicable || isDeclaredExemption(&row, &c) { // which has a note
 				continue
 			}
 			r := reason{c.Faults, c.Qualifier.Why}

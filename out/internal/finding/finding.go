@@ -212,7 +212,7 @@ func (f Finding) Sentence() string {
 		if len(parts) > 0 && d.From == "suite" && f.Check.Wanted.NoDataLoss {
 			parts = append(parts, "expected "+report.NoDataLoss)
 		} else if len(parts) > 0 && (d.Kind == "verdict" || d.Kind == "property") {
-			parts = append(parts, expectation(d))
+			parts = append(parts, expectation(f.Check, d))
 		} else {
 			parts = append(parts, d.String())
 		}
@@ -237,7 +237,12 @@ func (f Finding) Missed() string {
 	return ""
 }
 
-func expectation(d report.Difference) string {
+func expectation(c *report.Compared, d report.Difference) string {
+	isCell := c.Cell != report.CellID{}
+	if d.From == "suite" && isCell {
+		return "--expect " + d.Want + " does not hold"
+	}
+
 	if d.Kind == "verdict" {
 		d.Want = strings.ToUpper(d.Want)
 	}
@@ -246,6 +251,8 @@ func expectation(d report.Difference) string {
 		return "in the baseline " + d.Want
 	case d.Want == checker.Holds.String():
 		return "the suite expects that it holds"
+	case c.At.Line == 0: // a requirement on the command line
+		return "expected " + d.Want
 	}
 	return "the suite expects " + d.Want
 }

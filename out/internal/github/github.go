@@ -26,6 +26,11 @@ func Annotations(w io.Writer, c *report.Comparison) error {
 		}
 		b.WriteString(command(level, finding.InRepository(c, f.At()), "lockcheck: "+f.Check.Name, message(c, f)))
 	}
+	for _, text := range finding.TableWarnings(c.Matrix) {
+		if total++; total <= maxAnnotations {
+			b.WriteString(command("warning", report.Place{}, "lockcheck", text))
+		}
+	}
 	for i := range c.Checks {
 		for _, n := range finding.Involved(&c.Checks[i], c.RepositoryPath) {
 			if total++; total <= maxAnnotations {

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/finding"
 )
 
 // MatrixSchema identifies the format.
@@ -48,6 +49,11 @@ func (v Version) Matrix(w io.Writer, m *report.Matrix) error {
 	}
 	if m.Gate != nil {
 		j.Notes = append(j.Notes, m.Gate.Notes...)
+	}
+	if v >= 2 {
+		j.Notes = append(j.Notes, finding.TableWarnings(m)...)
+	} else if dropped := describe.DroppedFaults(m); dropped != "" {
+		j.Notes = append(j.Notes, dropped)
 	}
 	for i := range m.Rows {
 		if warning := m.Rows[i].Ambiguity; warning != "" {

@@ -31,8 +31,13 @@ func Write(w io.Writer, c *report.Comparison) error {
 	}
 	enc := xml.NewEncoder(w)
 	enc.Indent("  ", "  ")
+	warnings := finding.TableWarnings(c.Matrix)
 	for i := range c.Checks {
-		if err := enc.Encode(suiteOf(c, i)); err != nil {
+		suite := suiteOf(c, i)
+		for _, warning := range warnings { // the format has no output for the whole run
+			suite.Out.Text += "warning: " + prose.Printable(warning) + "\n"
+		}
+		if err := enc.Encode(suite); err != nil {
 			return err
 		}
 	}

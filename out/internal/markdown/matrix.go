@@ -23,6 +23,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	if table.Headline != "" {
 		b.WriteString("**" + Escape(table.Headline) + "**\n\n")
 	}
+	if table.Dropped != "" {
+		b.WriteString(Escape(table.Dropped) + "\n\n")
+	}
 	grid := table.Grid
 	header, align := []string{grid.Corner}, "---:|"
 	grouped := describe.Grouped(m)
@@ -43,6 +46,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		cells := []string{Code(row.Heading)}
 		if !row.IsFaults() {
 			cells[0] = row.Heading
+		}
+		if row.Note != "" {
+			cells[0] += " <sup>" + row.Note + "</sup>"
 		}
 		if m.Selected {
 			cells = append(cells, Escape(row.Meaning()))

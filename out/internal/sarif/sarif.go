@@ -41,6 +41,9 @@ func Write(w io.Writer, c *report.Comparison) error {
 	}
 	var differing []finding.Finding
 	library := map[string]artifact{LibraryBase: {Description: new(text("the lockcheck repository, whose specs are built into the program"))}}
+	for _, warning := range finding.TableWarnings(c.Matrix) {
+		notes = append(notes, notification{"warning", text(warning), []location{checkLocation(c, &c.Checks[0])}})
+	}
 	for i := range c.Checks {
 		k := &c.Checks[i]
 		if at := checkLocation(c, k).Physical; at != nil && at.Artifact.Base != "" {

@@ -1,0 +1,85 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// withReport gives a cell of a row its report.
+func withReport(row report.MatrixRow, faults string, r *report.Report) report.MatrixRow {
+	r.Result = &checker.Result{}
+	row.Cell(faults).Check = &report.Compared{Report: r, Caveats: r.CaveatList}
+	return row
+}
+
+// cellNotes returns the texts of the notes of a cell.
+func cellNotes(table *Table, c *report.MatrixCell) (notes []string) {
+	for _, number := range table.notes[c] {
+		notes = append(notes, table.Notes[number-1])
+	}
+	return notes
+}
+
+func TestCellHasItsOwnConditionsAndOmissionsAsNotes(t *testing.T) {
+	atomic, kept := report.Assumed("the check is atomic", ""), report.Assumed("the data is kept", "")
+	row := lock("a", "ssr")
+	row = withReport(row, "pause", &report.Report{OtherConditions: []report.Condition{atomic, kept}})
+	row = withReport(row, "crash", &report.Report{OtherConditions: []report.Condition{atomic}, Omissions: []string{"retries"}})
+	row = withReport(row, "all", &report.Report{OtherConditions: []report.Condition{atomic, kept}, Omissions: []string{"retries"}})
+	table := TableOf(&report.Matrix{Selected: true, Rows: []report.MatrixRow{row}})
+
+	for faults, want := range map[string][]string{
+		"pause": {"if the data is kept"},
+		"crash": {"the model leaves out retries"},
+		"all":   {"if the data is kept", "the model leaves out retries"},
+	} {
+		if got := cellNotes(table, row.Cell(faults)); !slices.Equal(got, want) {
+			t.Errorf("%s has the notes %q, want %q", faults, got, want)
+		}
+	}
+	if got := table.Facts[0]; got.Label != "Assumes" || !slices.Equal(got.Texts, []string{"a: the check is atomic"}) {
+		t.Errorf("the column has %v", got)
+	}
+}
+
+func TestRowStatesTheFlagsThatItAdds(t *testing.T) {
+	a, b := lock("a", "sss"), lock("b", "sss")
+	a.ReadingWork = &report.MatrixCell{Verdict: "safe", AddedFlags: []string{"--faults all", "--reads fenced"}, OmittedFlags: []string{"--property"}}
+	b.ReadingWork = &report.MatrixCell{Verdict: "safe", AddedFlags: []string{"--faults all"}, OmittedFlags: []string{"--property"}}
+	table := TableOf(&report.Matrix{Selected: true, Rows: []report.MatrixRow{a, b}})
+
+	label := table.Grid.Rows[len(table.Grid.Rows)-1].Label()
+	want := []string{"with --faults all; with --reads fenced for a; without --property"}
+	if label != "job reads (--workload rmw) 1" || !slices.Equal(table.Notes, want) {
+		t.Errorf("the row %q has the notes %q", label, table.Notes)
+	}
+}
+
+func TestImmunityHasItsConditionInTheHeadline(t *testing.T) {
+	immune := report.MatrixCell{Faults: "failover", Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable, Why: "it has no replicas"}}
+	library := report.MatrixRow{Protocol: "a", Backend: "Redis", Cells: []report.MatrixCell{immune}}
+	library = withReport(library, "failover", &report.Report{OtherConditions: []report.Condition{report.Assumed("no node has a replica", "")}})
+	own := report.MatrixRow{Protocol: "mine.murphi", Cells: []report.MatrixCell{immune}}
+	table := TableOf(&report.Matrix{Selected: true, Rows: []report.MatrixRow{library, own}})
+
+	const want = "In these checks, a is not affected if no node has a replica; mine.murphi is not affected if it has no replicas."
+	if table.Headline != want {
+		t.Errorf("got  %s\nwant %s", table.Headline, want)
+	}
+	if want := []string{"if no node has a replica", "if it has no replicas"}; !slices.Equal(table.Notes, want) {
+		t.Errorf("the notes are %q", table.Notes)
+	}
+}
+
+func TestJobOfZeroSecondsOutranksNothing(t *testing.T) {
+	short := lock("a", "sss")
+	short.NeedsShortJob = true
+	got := Conclusion(&report.Matrix{Selected: true, Rows: []report.MatrixRow{short, lock("b", "UsU")}})
+	if !strings.Contains(got, "the SAFE of a assumes a job of 0s. Add --job-time") {
+		t.Errorf("got %s", got)
+	}
+}
