@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/compare/matrix"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/scaffold"
@@ -70,6 +72,17 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	compare := &compareOptions{baseline: file, update: true, initial: true, format: "text", appearance: appearance{colour: "auto", brief: true}}
 	compare.matrix.Request = o.Request
 	compare.matrix.Expect = o.expect
+	if o.expect == "" && !o.HasRequirements() {
+		// Only a gate on lost data looks at a third client.
+		keepsData, err := a.keepsData(cmd, *compare, names)
+		if err != nil {
+			return err
+		}
+		if keepsData {
+			compare.matrix.Expect = report.NoDataLoss
+			job = job.With("--expect", report.NoDataLoss)
+		}
+	}
 	if err := a.runCompare(cmd, compare, names); err != nil {
 		return err
 	}
@@ -81,11 +94,37 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	}
 	text += " Run it with:\nlockcheck " + job.Command() + "\n"
 	text += "\n" + scaffold.Watched(names, o.ConfigFiles) + "\n"
-	if o.expect == "" && compare.table != nil {
+	if compare.table != nil {
+		text += scaffold.SearchedClients(compare.table, compare.matrix.Params["clients"] != "")
+	}
+	if compare.matrix.Expect == "" && compare.table != nil {
 		text += scaffold.AcceptedDataLoss(compare.table)
 	}
 	_, err = io.WriteString(a.env.Out, out.Harmless(text+job.Text()))
 	return err
+}
+
+// keepsData reports whether the cells of a table meet --expect no-data-loss, whatever a third client
+// does. It prints no result, and caches what it finds.
+func (a *app) keepsData(cmd *cobra.Command, o compareOptions, names []string) (bool, error) {
+	o.matrix.Params = givenParams(cmd.Flags())
+	o.matrix.Protocols = names
+	o.matrix.Expect = report.NoDataLoss
+	o.matrix.Baseline = true
+	t, err := matrix.New(o.matrix)
+	if err != nil { // the table without the expectation reports it, if it is one there too
+		return false, nil
+	}
+
+	ctx, b, end := a.beginBatch(&o, &t.Suite, &compareFiles{})
+	defer end()
+	if err := t.Run(ctx, b, func(int) {}); err != nil {
+		return false, err
+	}
+	if ctx.Err() != nil {
+		return false, errors.New("interrupted; nothing was written")
+	}
+	return t.Gate.PassesWithoutThirdClient(), nil
 }
 
 // tableFlags returns the flags that init was given, as arguments of compare.

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -98,6 +99,12 @@ func SuiteJob(suite string) Job {
 		path = "./" + path
 	}
 	return Job{root: root, dir: ".", input: "suite", subject: filepath.ToSlash(path)}
+}
+
+// With returns the job with further arguments, before those that it has.
+func (j Job) With(args ...string) Job {
+	j.args = slices.Concat(args, j.args)
+	return j
 }
 
 // Command returns the arguments of lockcheck, for a shell.

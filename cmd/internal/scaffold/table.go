@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -31,6 +32,40 @@ func TableJob(protocols, flags []string, baseline string) (Job, error) {
 		}
 	}
 	return Job{root: root, dir: dir, input: "protocols", subject: strings.Join(protocols, ","), args: args}, nil
+}
+
+// SearchedClients says how many clients a gate searches. Only one that rules out lost data tries a third
+// client, and only if the user gave no number.
+func SearchedClients(table *report.Matrix, givesClients bool) string {
+	forbidsLoss := table.Gate != nil && (table.Gate.Expect == report.NoDataLoss || table.Gate.Expect == words.Safe)
+	if forbidsLoss && !givesClients {
+		return "With --expect, the gate also tries a third client on your models and on queues.\n"
+	}
+
+	var counts []int
+	for _, row := range table.Rows {
+		for _, cell := range row.Cells {
+			if cell.Check == nil || cell.Check.Report == nil {
+				continue
+			}
+			if r := cell.Check.Report; r.Clients > 0 && r.Result.Proof == nil {
+				counts = append(counts, r.Clients)
+			}
+		}
+	}
+	if counts == nil {
+		return ""
+	}
+
+	fewest := slices.Min(counts)
+	searched := strconv.Itoa(fewest) + " clients"
+	if fewest == 1 {
+		searched = "1 client"
+	}
+	if slices.Max(counts) > fewest {
+		searched += " for some locks"
+	}
+	return "The gate searches " + searched + ", so it misses a race that needs more.\n"
 }
 
 // AcceptedDataLoss warns of each user's model that already loses data. Such a cell cannot

@@ -1,0 +1,44 @@
+package cli_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+)
+
+func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
+	const expectation = "--expect no-data-loss"
+	for _, c := range []struct {
+		args    string
+		expects bool
+		says    string
+		gate    cli.Exit
+	}{
+		{"ttl,zkqueue --fencing --faults none", true, "also tries a third client", cli.ExitOK},
+		{"zkqueue-no-recheck,ttl --faults crash", true, "the gate fails today", cli.ExitUnsafe}, // only three clients lose data
+		{"ttl,zkqueue --faults pause", false, "The gate searches 2 clients", cli.ExitOK},
+		{"ttl,zkqueue --faults none --property recoverable", false, "The gate searches 2 clients", cli.ExitOK},
+		{"ttl,zkqueue --faults pause --expect unsafe", false, "The gate searches 2 clients", cli.ExitOK},
+	} {
+		t.Run(c.args, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			got := clitest.Run(t, strings.Fields("init "+c.args)...)
+			command := regexp.MustCompile(`(?m)^lockcheck (compare .*--baseline \S+)`).FindStringSubmatch(got.Out)
+			if got.Exit != cli.ExitOK || command == nil {
+				t.Fatalf("init exits %d:\n%s%s", got.Exit, got.Out, got.Err)
+			}
+			requireTexts(t, "init", got.Out, c.says)
+
+			inJob := strings.Contains(lineWith(got.Out, "args: "), expectation)
+			if strings.Contains(command[1], expectation) != c.expects || inJob != c.expects {
+				t.Errorf("the gate is %s:\n%s", command[1], got.Out)
+			}
+			if gate := clitest.Run(t, clitest.Words(t, command[1])...); gate.Exit != c.gate {
+				t.Errorf("the gate exits %d:\n%s%s", gate.Exit, gate.Out, gate.Err)
+			}
+		})
+	}
+}
