@@ -118,9 +118,8 @@ type MatrixCell struct {
 	Why      string // what is undecided and why, or that Steps and Command are those of fewer faults
 	Command  string // the arguments of "lockcheck check" that repeat the check
 
-	// AddedFlags, each with its value, are those that a cell for another job has beyond its table's.
-	// OmittedFlags are those of the table that it lacks.
-	AddedFlags, OmittedFlags []string
+	// Flags is set in a cell for another job than its table's.
+	Flags *CellFlags
 
 	Qualifier Qualifier        // of a "safe"
 	Worst     checker.Decision // for [MatrixRow.Worst]
@@ -134,6 +133,12 @@ type MatrixCell struct {
 	Contrasted bool
 
 	Check *Compared // has the counterexample of Property; it may be nil
+}
+
+// CellFlags says how the flags of a cell differ from those of its table.
+type CellFlags struct {
+	Added   []string // each with its value
+	Omitted []string
 }
 
 // HarmLabel names the cell's violation in a word or two, such as "overlap". Any goal of a Go model

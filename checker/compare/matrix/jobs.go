@@ -28,7 +28,7 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 	slow := setting{work, "2*" + lease}
 	c.request.Request.Timed = true
 	c.request.Request.Params[slow.flag] = slow.value
-	c.MatrixCell = &report.MatrixCell{AddedFlags: texts([]setting{{"faults", "none"}, timed, slow})}
+	c.MatrixCell = &report.MatrixCell{Flags: &report.CellFlags{Added: texts([]setting{{"faults", "none"}, timed, slow})}}
 	if _, err := t.plan(target, c); err != nil { // the model refuses such work
 		return nil
 	}
@@ -75,7 +75,7 @@ func (t *Table) readingWork(r *row, params map[string]string, sets []faultSet) *
 		c.request.Request.Properties = nil // a selection for that job would leave out lost updates
 		omitted = append(omitted, "--property")
 	}
-	c.MatrixCell = &report.MatrixCell{AddedFlags: texts(added), OmittedFlags: omitted}
+	c.MatrixCell = &report.MatrixCell{Flags: &report.CellFlags{Added: texts(added), Omitted: omitted}}
 	if _, err := t.plan(target, c); err != nil {
 		return nil
 	}

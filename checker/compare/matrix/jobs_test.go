@@ -24,17 +24,17 @@ func TestCellsOfOtherJobsStateTheirFlags(t *testing.T) {
 	req := Request{Protocols: []string{starterFile(t), "redlock"}, Baseline: true}
 	req.Fencing = true
 	table := layOut(t, req)
-	if got, want := table.Rows[0].ReadingWork.AddedFlags, []string{"--faults all", "--workload rmw", "--reads fenced"}; !slices.Equal(got, want) {
+	if got, want := table.Rows[0].ReadingWork.Flags.Added, []string{"--faults all", "--workload rmw", "--reads fenced"}; !slices.Equal(got, want) {
 		t.Errorf("the job that reads adds %q, want %q", got, want)
 	}
-	if got, want := table.Rows[1].SlowWork.AddedFlags, []string{"--faults none", "--timing bounded", "--max-hold '2*ttl'"}; !slices.Equal(got, want) {
+	if got, want := table.Rows[1].SlowWork.Flags.Added, []string{"--faults none", "--timing bounded", "--max-hold '2*ttl'"}; !slices.Equal(got, want) {
 		t.Errorf("slow work adds %q, want %q", got, want)
 	}
 
 	req.Protocols = req.Protocols[:1]
 	req.Properties = []string{"no-stale-write"}
 	req.Params = map[string]string{"clients": "any"}
-	if got, want := layOut(t, req).Rows[0].ReadingWork.OmittedFlags, []string{"--clients", "--property"}; !slices.Equal(got, want) {
+	if got, want := layOut(t, req).Rows[0].ReadingWork.Flags.Omitted, []string{"--clients", "--property"}; !slices.Equal(got, want) {
 		t.Errorf("the job that reads omits %q, want %q", got, want)
 	}
 }

@@ -48,8 +48,8 @@ func TestCellHasItsOwnConditionsAndOmissionsAsNotes(t *testing.T) {
 
 func TestRowStatesTheFlagsThatItAdds(t *testing.T) {
 	a, b := lock("a", "sss"), lock("b", "sss")
-	a.ReadingWork = &report.MatrixCell{Verdict: "safe", AddedFlags: []string{"--faults all", "--reads fenced"}, OmittedFlags: []string{"--property"}}
-	b.ReadingWork = &report.MatrixCell{Verdict: "safe", AddedFlags: []string{"--faults all"}, OmittedFlags: []string{"--property"}}
+	a.ReadingWork = &report.MatrixCell{Verdict: "safe", Flags: &report.CellFlags{Added: []string{"--faults all", "--reads fenced"}, Omitted: []string{"--property"}}}
+	b.ReadingWork = &report.MatrixCell{Verdict: "safe", Flags: &report.CellFlags{Added: []string{"--faults all"}, Omitted: []string{"--property"}}}
 	table := TableOf(&report.Matrix{Selected: true, Rows: []report.MatrixRow{a, b}})
 
 	label := table.Grid.Rows[len(table.Grid.Rows)-1].Label()
