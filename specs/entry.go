@@ -217,6 +217,18 @@ type Assumption struct {
 	IsRestriction bool `yaml:"is-restriction"`
 	// NamesToken is as in [Caveat].
 	NamesToken bool `yaml:"names-token"`
+	// Instead has what is assumed in its place with some parameters. Only When and Assumes are set.
+	Instead []Caveat `yaml:"instead"`
+}
+
+// InsteadFor returns the clause that replaces That in a check with these parameters, or "".
+func (a Assumption) InsteadFor(params map[string]string) string {
+	for _, instead := range a.Instead {
+		if hasAll(params, instead.When) {
+			return instead.Assumes
+		}
+	}
+	return ""
 }
 
 // Applies reports whether a check with these parameters makes the assumption.

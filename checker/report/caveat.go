@@ -47,6 +47,8 @@ const (
 	AboutRestriction                        // an assumption that says in other words what the [CaveatRestricted] of its lock does
 	AboutToken                              // where the fencing token comes from
 	AboutOmissions                          // it lists [Report.Omissions]
+	AboutUntimedDuration                    // a duration that only a timed check would use
+	AboutDefaultDurations                   // the durations that nobody gave
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

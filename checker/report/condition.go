@@ -53,8 +53,8 @@ func (l CaveatList) Restates(c Caveat) bool {
 	return c.About == AboutRestriction && len(l.Of(CaveatRestricted)) > 0
 }
 
-// Conditions returns all that a SAFE rests on, each once. For an UNSAFE that loses no data, they are the
-// conditions of that. Every format takes them from here.
+// Conditions returns all that a SAFE rests on, each once. For an UNSAFE that loses no data, or that has a
+// safe limit, they are the conditions of that. Every format takes them from here.
 func (r *Report) Conditions() []Condition { return r.ConditionsWith(r.CaveatList) }
 
 // Conditions is [Report.Conditions] with the caveats of a suite's check or a table's cell. It returns nil
@@ -66,8 +66,21 @@ func (c *Compared) Conditions() []Condition {
 	return c.Report.ConditionsWith(c.Caveats)
 }
 
-// claimsSafety reports whether a result is SAFE, or has only harms that leave the data safe.
+// HasSafeLimit reports whether a result says up to which length its fault is safe.
+func (r *Report) HasSafeLimit() bool {
+	m := r.Margin
+	if m == nil || m.Unclear || m.Limit != "" {
+		return false
+	}
+	addsUp := m.Budget == nil && m.Adds
+	return m.LastSafe != "" && m.Below != "0s" && !addsUp
+}
+
+// claimsSafety reports whether a result is SAFE, has a safe limit, or has only harms that leave the data safe.
 func (r *Report) claimsSafety() bool {
+	if r.HasSafeLimit() {
+		return true
+	}
 	if r.Result.Verdict != checker.Unsafe {
 		return r.Result.Verdict == checker.Safe
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/advice/repair"
@@ -88,6 +89,9 @@ func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
 		return err
 	}
 	r.Renewal = caveat.Renewal(p.config()) // the margin's sentence names the lease
+	if r.Result.Verdict == checker.Unsafe && r.HasSafeLimit() {
+		caveat.AddConditionsOfSafePart(p.config(), r, r.Margin.Fault)
+	}
 	return err
 }
 

@@ -97,6 +97,16 @@ func (p *Plan) addTableCaveats(ctx context.Context, table *Plan, r *report.Repor
 		caveat.NoteDelayLimit(table.config(), r)
 	}
 
+	var spared []string
+	for _, effect := range cmp.Or(r.Exposure, &report.Exposure{}).Faults {
+		if effect.Spares() || effect.From != "" {
+			spared = append(spared, effect.Kind)
+		}
+	}
+	if spared != nil {
+		caveat.AddConditionsOfSafePart(table.config(), r, spared...)
+	}
+
 	if p.Target.Entry != nil { // only a user's model is searched for common mistakes
 		return nil
 	}

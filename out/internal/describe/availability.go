@@ -76,8 +76,8 @@ func eachAlone(groups ...[]string) string {
 	return series(texts, or) + ", each alone"
 }
 
-// RequirementFigures compares the lock's outage and failover times with the requested ones.
-func RequirementFigures(r *report.Report) (sentences []string) {
+// requirementFigures compares the lock's outage and failover times with the requested ones.
+func requirementFigures(r *report.Report) (sentences []string) {
 	for _, q := range r.Requirements {
 		switch {
 		case r.Result.Verdict == checker.Safe && q.Outage == nil && q.Availability != nil:
@@ -98,9 +98,9 @@ func RequirementFigures(r *report.Report) (sentences []string) {
 	return nonEmpty(sentences...)
 }
 
-// Outages says which outages of the store the holder survives, and what helps against those
+// outageSentences says which outages of the store the holder survives, and what helps against those
 // that cost the lock however short they are.
-func Outages(a *report.Availability) (sentences []string) {
+func outageSentences(a *report.Availability) (sentences []string) {
 	if a.Gap != "" { // there are no figures, and the text says why
 		return []string{a.OutageText()}
 	}
@@ -145,9 +145,9 @@ func outageKinds(kinds []report.OutageKind) string {
 	return series(clauses, " or ")
 }
 
-// Takeover says how long the lock is blocked after each way in which its holder can stop, and
+// takeoverSentences says how long the lock is blocked after each way in which its holder can stop, and
 // what shortens or prolongs that wait.
-func Takeover(t *report.Tolerances) (sentences []string) {
+func takeoverSentences(t *report.Tolerances) (sentences []string) {
 	a := cmp.Or(t.Availability, &report.Availability{})
 	for _, wait := range a.Waits {
 		sentences = append(sentences, "After "+stopNames(wait.After)+", "+waitText(wait, a.OwnRetry)+wait.SetbackText()+".")

@@ -1,5 +1,3 @@
-// Package describe puts results into words, so that text, Markdown, HTML and
-// pictures all make the same statements. It does no layout and no escaping.
 package describe
 
 import (
@@ -16,35 +14,35 @@ import (
 	"lockcheck/out/internal/scene"
 )
 
-// Verdict returns SAFE, UNSAFE or INCOMPLETE.
-func Verdict(r *report.Report) string { return strings.ToUpper(r.Result.Verdict.String()) }
+// verdictWord returns SAFE, UNSAFE or INCOMPLETE.
+func verdictWord(r *report.Report) string { return strings.ToUpper(r.Result.Verdict.String()) }
 
-// Claim states the verdict in the model's terms. It needs neither repairs nor margin, and leaves the
+// claimSentences states the verdict in the model's terms. It needs neither repairs nor margin, and leaves the
 // meaning of a violation to [Answer].
-func Claim(r *report.Report) []string { return append(VerdictClaim(r), Requirements(r)...) }
+func claimSentences(r *report.Report) []string { return append(verdictClaim(r), Requirements(r)...) }
 
-// ViolatedAfter completes a sentence that starts with the name of a violated property.
-func ViolatedAfter(q *checker.PropertyResult) string {
+// violatedAfter completes a sentence that starts with the name of a violated property.
+func violatedAfter(q *checker.PropertyResult) string {
 	return fmt.Sprintf("is violated after %s, %s.", prose.Plural(len(q.Trace.Steps), "step"), scene.FaultCount(q.Trace))
 }
 
-// VerdictClaim is [Claim] without the requirements.
-func VerdictClaim(r *report.Report) []string {
+// verdictClaim is [claimSentences] without the requirements.
+func verdictClaim(r *report.Report) []string {
 	res := r.Result
 	switch q := r.Paced(r.Violation()); {
 	case q != nil:
-		first := q.Name + " " + ViolatedAfter(q)
+		first := q.Name + " " + violatedAfter(q)
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
 		if r.GoModel { // no format may hide that the data is safe
-			return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), mostSevere(r, r.Violation()), Start(r, q))
+			return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), aboutMostSevere(r, r.Violation()), Start(r, q))
 		}
 		return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
-		return []string{fmt.Sprintf("%s in %s (%s).", allTestedHold(r), Scope(r), Counts(res))}
+		return []string{fmt.Sprintf("%s in %s (%s).", allTestedHold(r), safeStates(r), searchCounts(res))}
 	case res.Verdict == checker.Unsafe:
 		return nil
 	case r.Run != nil:
@@ -57,7 +55,7 @@ func VerdictClaim(r *report.Report) []string {
 		}
 		return []string{text + "."}
 	case r.GoModel && onlyUnreached(res):
-		return []string{"Declared Reachable, but never reached: " + Covers(res, false) + ".", boundedClaim(res)}
+		return []string{"Declared Reachable, but never reached: " + coverNames(res, false) + ".", boundedClaim(res)}
 	case res.Limit == nil:
 		return []string{"The search did not finish."}
 	}
@@ -77,12 +75,12 @@ func onlyUnreached(res *checker.Result) bool {
 	return res.Limit != nil && res.Limit.Kind == checker.LimitCovers
 }
 
-// Circumstances returns what a brief result says between the [Cause] and the trace, or in place
+// circumstancesOf returns what a brief result says between the [Cause] and the trace, or in place
 // of a trace.
-func Circumstances(r *report.Report) []string {
+func circumstancesOf(r *report.Report) []string {
 	q := r.Violation()
 	if q == nil {
-		return Claim(r)
+		return claimSentences(r)
 	}
 	reason := ""
 	switch {
@@ -91,37 +89,44 @@ func Circumstances(r *report.Report) []string {
 	case r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil:
 		reason = Reason(q)
 	}
-	return append(nonEmpty(scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, mostSevere(r, q), Start(r, q)), RequirementFigures(r)...)
+	return append(nonEmpty(scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, aboutMostSevere(r, q), Start(r, q)), requirementFigures(r)...)
 }
 
-// mostSevere says what becomes of the most severe property where a lesser violation is shown.
-func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
+// aboutMostSevere returns the sentence of [mostSevere].
+func aboutMostSevere(r *report.Report, shown *checker.PropertyResult) string {
+	sentence, _ := mostSevere(r, shown)
+	return sentence
+}
+
+// mostSevere says what becomes of the most severe property where a lesser violation is shown, and
+// whether that sentence says that it holds. The sentence may be empty.
+func mostSevere(r *report.Report, shown *checker.PropertyResult) (sentence string, holds bool) {
 	first := &r.Result.Properties[0]
 	w, mayLoseData := wording(r, first.Name), words.LosesData(first.Name) && first.Decision == checker.Undecided
 	undecided := report.UndecidedDataLoss(r.Result)
 	switch {
 	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData && !r.GoModel || onlyAvailability(r):
-		return ""
+		return "", false
 	case report.FailsStep(*shown): // a step that fails ends its run, so nothing is known to hold
-		return ""
+		return "", false
 	case first.Decision == checker.Holds && undecided != nil: // the promise would seem to cover all data
-		return notDecided(r, undecided)
-	case first.Decision == checker.Holds && r.GoModel && Covers(r.Result, false) != "": // it may hold because nothing happens
-		return ""
+		return notDecided(r, undecided), false
+	case first.Decision == checker.Holds && r.GoModel && coverNames(r.Result, false) != "": // it may hold because nothing happens
+		return "", false
 	case first.Decision == checker.Holds && words.LosesData(shown.Name): // the promise would seem to contradict the headline
-		return ""
+		return "", false
 	case first.Decision == checker.Holds && r.Library && len(r.Config.Faults) == 0 && r.Config.Timing != "bounded": // nothing tested it
-		return ""
+		return "", false
 	case first.Decision == checker.Holds:
-		return stillHolds(r, w)
+		return stillHolds(r, w), true
 	case r.FurtherFlaw(first.Name) != nil:
-		return ""
+		return "", false
 	case first.Decision == checker.Violated:
-		return "In another run, " + Failing(r, first) + "."
+		return "In another run, " + Failing(r, first) + ".", false
 	case mayLoseData && undecided != nil:
-		return notDecided(r, undecided)
+		return notDecided(r, undecided), false
 	}
-	return notDecided(r, []string{first.Name})
+	return notDecided(r, []string{first.Name}), false
 }
 
 // stillHolds says that a property holds although another one is violated, and what it was checked with.
@@ -169,8 +174,8 @@ func notDecided(r *report.Report, properties []string) string {
 	return text + "; add " + Setting(r, flags, option) + "."
 }
 
-// Scope says where the properties of a SAFE result hold.
-func Scope(r *report.Report) string {
+// safeStates says where the properties of a SAFE result hold.
+func safeStates(r *report.Report) string {
 	if r.Config.Fair {
 		return "every reachable state and fair run"
 	}
@@ -202,8 +207,8 @@ func boundedClaim(res *checker.Result) string {
 	return fmt.Sprintf("What is claimed: no violation within %s of the start; %s", prose.Plural(res.Limit.Depth, "step"), size)
 }
 
-// AllHold says that the properties of a SAFE result hold.
-func AllHold(res *checker.Result) string {
+// allHold says that the properties of a SAFE result hold.
+func allHold(res *checker.Result) string {
 	n := len(res.Properties)
 	switch n {
 	case 0:
@@ -216,14 +221,14 @@ func AllHold(res *checker.Result) string {
 	return fmt.Sprintf("All %d properties hold", n)
 }
 
-// allTestedHold is [AllHold] without the properties that are [Untested].
+// allTestedHold is [allHold] without the properties that are [whyUntested].
 func allTestedHold(r *report.Report) string {
-	tested := filter(r.Result.Properties, func(q checker.PropertyResult) bool { return Untested(r, q) == "" })
-	return AllHold(&checker.Result{Properties: tested})
+	tested := filter(r.Result.Properties, func(q checker.PropertyResult) bool { return whyUntested(r, q) == "" })
+	return allHold(&checker.Result{Properties: tested})
 }
 
-// Untested says why the search could not have violated a property that it reports as holding, or returns "".
-func Untested(r *report.Report, q checker.PropertyResult) string {
+// whyUntested says why the search could not have violated a property that it reports as holding, or returns "".
+func whyUntested(r *report.Report, q checker.PropertyResult) string {
 	needed := r.Meanings[q.Name].MinClients
 	switch {
 	case q.Decision != checker.Holds:
@@ -238,8 +243,8 @@ func Untested(r *report.Report, q checker.PropertyResult) string {
 	return ""
 }
 
-// Counts returns the size of a search.
-func Counts(res *checker.Result) string {
+// searchCounts returns the size of a search.
+func searchCounts(res *checker.Result) string {
 	if res.Proof != nil && res.Verdict != checker.Unsafe && !followsCheck(res) {
 		return prose.Plural(res.States, "abstract state")
 	}
@@ -264,11 +269,11 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 	return r.Meanings[q.Name].Says
 }
 
-// Decision says whether a property holds.
-func Decision(r *report.Report, q checker.PropertyResult) string {
+// decisionText says whether a property holds.
+func decisionText(r *report.Report, q checker.PropertyResult) string {
 	switch q.Decision {
 	case checker.Holds:
-		return cmp.Or(Untested(r, q), strings.TrimSpace("holds "+onlyWith(r.Result, q)))
+		return cmp.Or(whyUntested(r, q), strings.TrimSpace("holds "+onlyWith(r.Result, q)))
 	case checker.Violated:
 		return "VIOLATED after " + prose.Plural(q.Depth, "step")
 	}
@@ -299,5 +304,5 @@ func NoTrace(r *report.Report) string {
 	if q := r.Violation(); q != nil && q.Shortest != nil {
 		return r.Model.Name + ": " + noNext(r, q)
 	}
-	return fmt.Sprintf("%s is %s: there is no counterexample to show.", Subject(r), Verdict(r))
+	return fmt.Sprintf("%s is %s: there is no counterexample to show.", Subject(r), verdictWord(r))
 }

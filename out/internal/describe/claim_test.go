@@ -34,7 +34,7 @@ func TestOnlyUndecidedDataPropertiesAreSuggested(t *testing.T) {
 				},
 			},
 		}
-		if got := mostSevere(r, r.Violation()); !strings.HasSuffix(got, c.want) {
+		if got := aboutMostSevere(r, r.Violation()); !strings.HasSuffix(got, c.want) {
 			t.Errorf("got %q, want the ending %q", got, c.want)
 		}
 	}

@@ -274,8 +274,8 @@ func (d Diagnosed) Located(editPrefix string) (lines []string) {
 	return append(lines, d.Advice().Lines(editPrefix)...)
 }
 
-// Deployed says which setting makes a check of config files UNSAFE. It is empty if none does.
-func Deployed(r *report.Report) Facts {
+// deployedFacts says which setting makes a check of config files UNSAFE. It is empty if none does.
+func deployedFacts(r *report.Report) Facts {
 	namesSetting := func(p report.Problem) bool { return p.Setting.Name != "" }
 	if r.Diagnosis == nil || !slices.ContainsFunc(r.Diagnosis.Problems, namesSetting) {
 		return nil

@@ -61,7 +61,7 @@ func enoughOf(r *report.Report) *report.SufficientFault {
 func enoughText(e *report.SufficientFault, lease *report.Renewal) string {
 	settings, length := "these durations", e.Length
 	if lease != nil {
-		settings, length = LeaseText(lease), inUnitOf(lease.Lease, e.Length)
+		settings, length = leasePhrase(lease), inUnitOf(lease.Lease, e.Length)
 	}
 	if e.JobTime != "" {
 		if lease != nil && lease.Every != "" { // it closes "a lease of 30s, renewed every 10s"

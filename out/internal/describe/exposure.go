@@ -2,14 +2,12 @@ package describe
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/out/internal/prose"
 )
 
 // byProminence returns a sorted copy of effects, in which the faults that matter most come first.
@@ -72,9 +70,9 @@ func accompanyingFaults(r *report.Report, further string) string {
 	return "your faults"
 }
 
-// Except continues the [Answer] of a SAFE with the worst harm that it must not be taken to cover,
+// worstRisk continues the [Answer] of a SAFE with the worst harm that it must not be taken to cover,
 // and counts the other risks. It returns "" if no fault or job is known to break the lock.
-func Except(r *report.Report) (clause string, more int) {
+func worstRisk(r *report.Report) (clause string, more int) {
 	e := r.Exposure
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", 0
@@ -85,7 +83,7 @@ func Except(r *report.Report) (clause string, more int) {
 		return "", 0
 	}
 
-	_, risks := Exposed(r)
+	_, risks := risksOutside(r)
 	return "outside this check, " + risks[0].Text, len(risks) - 1
 }
 
@@ -106,7 +104,10 @@ func shortNames(r *report.Report, effects []report.FaultEffect) (names []string)
 }
 
 // A Risk is a harm that a SAFE does not cover, as a clause, with the flags that show it.
-type Risk struct{ Text, Flags string }
+type Risk struct {
+	Text, Flags string
+	isFault     bool // it is that of one further fault
+}
 
 func (r Risk) String() string {
 	if r.Flags == "" {
@@ -135,19 +136,16 @@ func lostUpdate(job *report.ReadingJob) string {
 	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
 }
 
-// Exposed lists the risks from the jobs and faults that a SAFE left out, the worst first, with a
+// risksOutside lists the risks from the jobs and faults that a SAFE left out, the worst first, with a
 // heading.
-func Exposed(r *report.Report) (heading string, risks []Risk) { return ExposedUpTo(r, math.MaxInt) }
-
-// ExposedUpTo is [Exposed], but names only so many faults, and counts the rest.
-func ExposedUpTo(r *report.Report, named int) (heading string, risks []Risk) {
+func risksOutside(r *report.Report) (heading string, risks []Risk) {
 	e := r.Exposure
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", nil
 	}
 
 	if losesUpdate(e.Reading) {
-		risks = append(risks, Risk{readingRisk(e.Reading), e.Reading.ShownBy})
+		risks = append(risks, Risk{Text: readingRisk(e.Reading), Flags: e.Reading.ShownBy})
 	}
 	if extraClientBreaks(e) { // it needs no further fault, so it comes before those
 		risks = append(risks, extraClientRisk(r))
@@ -155,12 +153,12 @@ func ExposedUpTo(r *report.Report, named int) (heading string, risks []Risk) {
 	if crossesResources(e) {
 		risks = append(risks, crossResourceRisk(e))
 	}
-	risks = append(risks, faultRisks(r, named)...)
+	risks = append(risks, faultRisks(r)...)
 	if e.ExtraClient != nil && !extraClientBreaks(e) {
 		risks = append(risks, extraClientRisk(r))
 	}
 	if e.BothAct != nil {
-		risks = append(risks, Risk{"two clients can still both act as holder", e.BothAct.Flags})
+		risks = append(risks, Risk{Text: "two clients can still both act as holder", Flags: e.BothAct.Flags})
 	}
 
 	heading = noOtherFault(r)
@@ -178,19 +176,14 @@ func extraClientBreaks(e *report.Exposure) bool {
 // extraClientRisk names the harm that one more client is known to cause.
 func extraClientRisk(r *report.Report) Risk {
 	effect := r.Exposure.ExtraClient
-	return Risk{"one more client can " + wording(r, effect.Property).Harm, effect.Flags}
+	return Risk{Text: "one more client can " + wording(r, effect.Property).Harm, Flags: effect.Flags}
 }
 
-// faultRisks returns a risk for each fault outside the check that does harm. Beyond named faults, it
-// only counts them.
-func faultRisks(r *report.Report, named int) (risks []Risk) {
+// faultRisks returns a risk for each fault outside the check that does harm.
+func faultRisks(r *report.Report) (risks []Risk) {
 	e := r.Exposure
 	harmful := slices.Concat(breaking(e.Faults), report.WithOutcome(e.Faults, report.Minor))
-	if named >= len(harmful)-1 { // counting a single fault would save no row
-		named = len(harmful)
-	}
-
-	for _, fault := range harmful[:named] {
+	for _, fault := range harmful {
 		name := faultOf(r, fault.Kind).Short
 		if fault.From != "" {
 			name = faultOf(r, fault.Kind).WithSize(fault.From)
@@ -199,11 +192,7 @@ func faultRisks(r *report.Report, named int) (risks []Risk) {
 			name += ", with " + accompanyingFaults(r, fault.Kind) + ","
 		}
 		harm := wording(r, cmp.Or(fault.Property, e.Property)).Harm
-		risks = append(risks, Risk{name + " can " + harm, fault.Flags})
-	}
-
-	if more := len(harmful) - named; more > 0 {
-		risks = append(risks, Risk{prose.Plural(more, "more fault") + " can do harm", Setting(r, "--brief=false", "see Report.Exposure")})
+		risks = append(risks, Risk{Text: name + " can " + harm, Flags: fault.Flags, isFault: true})
 	}
 	return risks
 }
@@ -233,9 +222,9 @@ func noOtherFault(r *report.Report) string {
 	return "No other single fault in the model can " + harmOf(r, nil) + "."
 }
 
-// Open says what the advice left undecided when its budget ran out, and which command decides
+// undecidedFacts says what the advice left undecided when its budget ran out, and which command decides
 // that. It also says if the advice was found on a smaller check than the user asked for.
-func Open(r *report.Report) (facts Facts) {
+func undecidedFacts(r *report.Report) (facts Facts) {
 	e := cmp.Or(r.Exposure, &report.Exposure{})
 
 	topic := undecidedAdvice(r, e)
@@ -264,16 +253,13 @@ func Open(r *report.Report) (facts Facts) {
 	return facts
 }
 
-// decideLabel is the label of the command that decides what is undecided.
-const decideLabel = "Decide"
-
 // undecided names an open question, and the command that takes it up if its arguments are known.
 func undecided(r *report.Report, topic, command, arguments string) Facts {
 	facts := Facts{}.With("Undecided", topic)
 	if arguments == "" {
 		return facts
 	}
-	return facts.With(decideLabel, "lockcheck "+command+" "+Spell(r, arguments))
+	return facts.WithCommands("Decide", "lockcheck "+command+" "+Spell(r, arguments))
 }
 
 // adviceTopics names what the further searches of a result have tried.
@@ -324,8 +310,8 @@ func timeLimitUndecided(r *report.Report) bool {
 	return r.Margin != nil && r.Margin.Limit != ""
 }
 
-// Unmodelled names the faults that the model lacks, about which a SAFE says nothing, or returns "".
-func Unmodelled(r *report.Report) string {
+// unmodelledFaults names the faults that the model lacks, about which a SAFE says nothing, or returns "".
+func unmodelledFaults(r *report.Report) string {
 	if r.Exposure == nil || r.Result.Verdict != checker.Safe {
 		return ""
 	}

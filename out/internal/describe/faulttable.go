@@ -5,18 +5,36 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 
-// FaultTable returns the heading and a row for each fault of an explanation: its flag, what
+// An Explanation is what the command explain says below its [Headline], before any details.
+type Explanation struct {
+	Except  string     // warns of the worst risk that a SAFE does not cover, or is empty
+	Caption string     // says how to read Table
+	Table   [][]string // a heading and a row for each fault, or nil
+	Facts   Facts      // the harms that the cells cannot explain, the repair, and what the table leaves out
+}
+
+// ExplanationOf describes an explanation whose report has an exposure.
+func ExplanationOf(e *report.Explanation) Explanation {
+	x := Explanation{Caption: faultTableCaption(e.Report), Table: faultTable(e.Report), Facts: faultTableNotes(e)}
+	if e.Report.Result.Verdict == checker.Safe {
+		x.Except = exceptTogether(e)
+	}
+	return x
+}
+
+// faultTable returns the heading and a row for each fault of an explanation: its flag, what
 // happens, its effect and, if there is a repair, its effect with that.
-func FaultTable(r *report.Report) (rows [][]string) {
+func faultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
 	for _, fault := range byGroup(e.Faults) {
-		if fault.Outcome != report.Immune { // [FaultTableNotes] lists those
+		if fault.Outcome != report.Immune { // [faultTableNotes] lists those
 			rows = append(rows, faultRows(r, fault)...)
 		}
 	}
@@ -34,7 +52,7 @@ func FaultTable(r *report.Report) (rows [][]string) {
 	return slices.Insert(rows, 0, heading)
 }
 
-// faultRows returns the one or two rows of a [FaultTable] for a fault's effect on the present lock.
+// faultRows returns the one or two rows of a [faultTable] for a fault's effect on the present lock.
 func faultRows(r *report.Report, now report.FaultEffect) [][]string {
 	what := faultOf(r, now.Kind).What
 	fix := r.Exposure.Fix
@@ -55,7 +73,7 @@ func faultRows(r *report.Report, now report.FaultEffect) [][]string {
 	return [][]string{{now.Kind, what, effectCell(now), effectCell(withFix)}}
 }
 
-// readingRow returns the row of a [FaultTable] for a job that reads before it writes.
+// readingRow returns the row of a [faultTable] for a job that reads before it writes.
 func readingRow(r *report.Report) []string {
 	e := r.Exposure
 	what := "the job reads, under the check's own faults"
@@ -80,7 +98,7 @@ func violates(f report.FaultEffect, property string) bool {
 	return f.Trial != nil && slices.Contains(f.Trial.Violated, property)
 }
 
-// lesserHarms explains the less severe harms of a [FaultTable], with one sentence for all
+// lesserHarms explains the less severe harms of a [faultTable], with one sentence for all
 // faults that do the same harm.
 func lesserHarms(r *report.Report) (sentences []string) {
 	type harm struct{ property, ending string }
@@ -138,7 +156,7 @@ func byGroup(effects []report.FaultEffect) []report.FaultEffect {
 	return slices.SortedStableFunc(slices.Values(effects), func(a, b report.FaultEffect) int { return rank(a) - rank(b) })
 }
 
-// effectCell returns the text of a cell in a [FaultTable]: the length from which the fault
+// effectCell returns the text of a cell in a [faultTable]: the length from which the fault
 // does harm if that is known, or else its outcome.
 func effectCell(e report.FaultEffect) string {
 	if e.From != "" {
@@ -160,10 +178,10 @@ func effectCell(e report.FaultEffect) string {
 	return ""
 }
 
-// ExceptTogether warns of the worst risk that a SAFE does not cover, above a [FaultTable]. Unlike
-// [Except], it also knows the faults that only break the lock together. It may return "".
-func ExceptTogether(e *report.Explanation) string {
-	worst, more := Except(e.Report)
+// exceptTogether warns of the worst risk that a SAFE does not cover, above a [faultTable]. Unlike
+// [worstRisk], it also knows the faults that only break the lock together. It may return "".
+func exceptTogether(e *report.Explanation) string {
+	worst, more := worstRisk(e.Report)
 	breakTogether := combinations(e) != ""
 	switch {
 	case worst == "" && breakTogether:
@@ -176,8 +194,8 @@ func ExceptTogether(e *report.Explanation) string {
 	return "But " + worst + "."
 }
 
-// FaultTableCaption says how to read a [FaultTable].
-func FaultTableCaption(r *report.Report) string {
+// faultTableCaption says how to read a [faultTable].
+func faultTableCaption(r *report.Report) string {
 	unsafe := breaking(r.Exposure.Faults)
 	if fix := r.Exposure.Fix; fix != nil {
 		unsafe = slices.Concat(unsafe, breaking(fix.Faults))
@@ -189,12 +207,12 @@ func FaultTableCaption(r *report.Report) string {
 	case r.Renewal == nil:
 		return text + ", with your durations."
 	}
-	return text + ", with " + LeaseText(r.Renewal) + "."
+	return text + ", with " + leasePhrase(r.Renewal) + "."
 }
 
-// FaultTableNotes returns the facts below a [FaultTable]: the harms that its cells cannot explain,
+// faultTableNotes returns the facts below a [faultTable]: the harms that its cells cannot explain,
 // the repair, and what the table leaves out.
-func FaultTableNotes(e *report.Explanation) (facts Facts) {
+func faultTableNotes(e *report.Explanation) (facts Facts) {
 	r := e.Report
 	exposure := r.Exposure
 	facts = facts.With("Also", lesserHarms(r)...)
@@ -202,14 +220,14 @@ func FaultTableNotes(e *report.Explanation) (facts Facts) {
 
 	if exposure.Fix != nil { // it needs no "Even so", because the table shows what remains
 		facts = facts.With("Fix", fixText(exposure.Fix, true))
-		facts = facts.With(CodeLabel, Recipes(r)...)
+		facts = facts.WithCommands("Code", Recipes(r)...)
 	} else if broken := breaking(exposure.Faults); len(broken) > 0 {
 		facts = facts.With("Fix", noFix(r, exposure.Property, broken))
 	}
 
 	facts = facts.With("Reads", readingNote(exposure))
 	facts = append(facts, immunityNotes(r)...)
-	return facts.With("Untested", untestedByTable(r))
+	return facts.withUntested(untestedByTable(r))
 }
 
 // readingNote names the flags that a job which reads first needs, now or with the fix. It
@@ -243,7 +261,7 @@ func immunityNotes(r *report.Report) (facts Facts) {
 	return facts.With("No effect", prose.Sentence(phrase.And(harmless)+" cannot affect this lock; `lockcheck show` says why"))
 }
 
-// untestedByTable names a harm that a [FaultTable] did not look for, or returns "". Timed searches
+// untestedByTable names a harm that a [faultTable] did not look for, or returns "". Timed searches
 // cannot decide liveness, so a timed table omits it even if the check itself was untimed and has it.
 func untestedByTable(r *report.Report) string {
 	for _, q := range r.Result.Properties {

@@ -39,8 +39,8 @@ func CellArguments(c *report.MatrixCell) string {
 	return Spell(c.Check.Report, c.Command)
 }
 
-// CheckedModel returns the model of a report. If the request adds fencing, it says so.
-func CheckedModel(r *report.Report) report.Model {
+// checkedModel returns the model of a report. If the request adds fencing, it says so.
+func checkedModel(r *report.Report) report.Model {
 	model := r.Model
 	changed := r.Config.Changed.Params
 	addsFencing := slices.Contains(changed, r.Config.Fencing)

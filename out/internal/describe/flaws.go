@@ -6,16 +6,54 @@ import (
 	"strconv"
 
 	"lockcheck/checker/report"
-	"lockcheck/out/internal/prose"
 )
 
 // This file words the findings of a result that has more than one. See [report.Report.Flaws].
 
-// DrawLabel is the label of the command that draws a run.
-const DrawLabel = "Draw"
+// A Finding is one of several races that a result shows, with what is said before and after its steps.
+type Finding struct {
+	Name      string // "Finding 2"
+	Harm      string // a clause
+	Sentences []string
+	Fix       string // sentences, or empty
+	Verify    string // a command, or empty
+	Draw      string // a command, or empty
 
-// FurtherAnswers continues the [Answer] with a clause for each further finding.
-func FurtherAnswers(r *report.Report) (clauses []string) {
+	Report *report.Report // has the run to show
+}
+
+// FindingOf describes the flaw that has an index in [report.Report.Flaws].
+func FindingOf(index int, flaw report.Flaw) Finding {
+	f := Finding{Name: "Finding " + strconv.Itoa(index+1), Harm: flawHarm(flaw)}
+	if index == 0 { // the answer itself is about it
+		return f
+	}
+
+	r := flaw.Report.WithFaultlessRun()
+	f.Report = r
+	f.Sentences = flawSentences(flaw)
+	f.Draw = drawCommand(r)
+	switch e := r.Exposure; {
+	case e == nil:
+	case e.Fix == nil:
+		f.Fix = noFix(r, r.Violation().Name, askedFaults(r))
+	case !e.Fix.Unverified:
+		f.Fix = joined(fixText(e.Fix, false), fixSize(e))
+		if e.Fix.FailsAssertion {
+			f.Fix += " Verify fails until you have repaired finding 1 too."
+		}
+		f.Verify = CheckCommand(r, cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command))
+	}
+	return f
+}
+
+// Facts returns what follows the steps.
+func (f Finding) Facts() Facts {
+	return Facts{}.With("Fix", f.Fix).WithCommands("Verify", f.Verify).WithCommands("Draw", f.Draw)
+}
+
+// furtherAnswers continues the [Answer] with a clause for each further finding.
+func furtherAnswers(r *report.Report) (clauses []string) {
 	for _, flaw := range r.FurtherFlaws {
 		harm := Failing(flaw.Report, flaw.Report.Violation())
 		switch {
@@ -30,19 +68,6 @@ func FurtherAnswers(r *report.Report) (clauses []string) {
 	return clauses
 }
 
-// furtherSentences names each further finding, for a format whose headline is set apart.
-func furtherSentences(r *report.Report) (sentences []string) {
-	for i, flaw := range r.FurtherFlaws {
-		sentences = append(sentences, prose.Sentence(FlawName(i+1)+": "+FlawHarm(flaw)))
-	}
-	return sentences
-}
-
-// Lead returns the sentences that follow the headline of an UNSAFE, where its findings have no headings.
-func Lead(r *report.Report) []string {
-	return nonEmpty(append([]string{LeadCause(r), FaultlessHarm(r)}, furtherSentences(r)...)...)
-}
-
 func repairName(flaw report.Flaw) string {
 	if flaw.Repair.OnlyFencing {
 		return "fencing"
@@ -50,11 +75,8 @@ func repairName(flaw report.Flaw) string {
 	return flaw.Repair.Flags
 }
 
-// FlawName returns the name by which a result refers to the finding with an index.
-func FlawName(index int) string { return "Finding " + strconv.Itoa(index+1) }
-
-// FlawHarm says what goes wrong in a finding, as a clause.
-func FlawHarm(flaw report.Flaw) string {
+// flawHarm says what goes wrong in a finding, as a clause.
+func flawHarm(flaw report.Flaw) string {
 	harm := Failing(flaw.Report, flaw.Report.Violation())
 	if flaw.Repair == nil {
 		return harm
@@ -62,39 +84,20 @@ func FlawHarm(flaw report.Flaw) string {
 	return "even with " + repairName(flaw) + ", " + harm
 }
 
-// FlawSentences returns what is said between the heading of a further finding and its steps.
-func FlawSentences(flaw report.Flaw) []string {
+// flawSentences returns what is said between the heading of a further finding and its steps.
+func flawSentences(flaw report.Flaw) []string {
 	r := flaw.Report.WithFaultlessRun()
 	size := ""
 	if flaw.Size != "" {
 		size = "It was searched only with " + flaw.Size + "."
 	}
-	aboutOthers := mostSevere(r, r.Violation())
-	circumstances := filter(Circumstances(r), func(text string) bool { return text != aboutOthers })
-	return nonEmpty(slices.Concat([]string{joined(LeadCause(r), size)}, circumstances, Notes(r))...)
+	aboutOthers := aboutMostSevere(r, r.Violation())
+	circumstances := filter(circumstancesOf(r), func(text string) bool { return text != aboutOthers })
+	return nonEmpty(slices.Concat([]string{joined(leadCause(r), size)}, circumstances, spelledNotes(r))...)
 }
 
-// FlawFacts returns what follows the steps of a further finding: its fix, and the command that draws it.
-func FlawFacts(flaw report.Flaw) Facts {
-	r := flaw.Report.WithFaultlessRun()
-	var facts Facts
-	switch e := r.Exposure; {
-	case e == nil:
-	case e.Fix == nil:
-		facts = facts.With("Fix", noFix(r, r.Violation().Name, askedFaults(r)))
-	case !e.Fix.Unverified:
-		text := joined(fixText(e.Fix, false), fixSize(e))
-		if e.Fix.FailsAssertion {
-			text += " Verify fails until you have repaired finding 1 too."
-		}
-		facts = facts.With("Fix", text)
-		facts = facts.With(VerifyLabel, CheckCommand(r, cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command)))
-	}
-	return facts.With(DrawLabel, DrawCommand(r))
-}
-
-// DrawCommand returns the command that draws the counterexample of a report, or "" if it has no command line.
-func DrawCommand(r *report.Report) string {
+// drawCommand returns the command that draws the counterexample of a report, or "" if it has no command line.
+func drawCommand(r *report.Report) string {
 	switch {
 	case r.Command == "":
 		return ""

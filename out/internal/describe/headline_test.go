@@ -47,7 +47,7 @@ func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
 		{false, lock("a", "rs?"), lock("b", "rs?"), "In these checks, a and b can repeat a write."},
 	} {
 		m := &report.Matrix{Selected: true, EveryFault: c.everyFault, Rows: []report.MatrixRow{c.a, c.b}}
-		if got := Conclusion(m); got != c.want {
+		if got := tableHeadline(m); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
 	}

@@ -19,13 +19,19 @@ func MapHas(m *report.Map, answer string) bool {
 	})
 }
 
-// MapFacts says how a map was computed and why cells are invalid.
+// MapFacts says how a map was computed, why cells are invalid, what was checked, and under which conditions.
 func MapFacts(m *report.Map) Facts {
-	return Facts{}.With("Cells", mapMethod(m)).With("Refused", mapRefusals(m)...)
+	r := m.Question
+	facts := Facts{}.With("Cells", mapMethod(m)).With("Refused", mapRefusals(m)...)
+	return append(facts, Request(r)...).
+		With("Assumes", r.Assumptions...).
+		With("One cell", cellCommand(m)).
+		With("Caveat", Caveats(r)...).
+		With("Note", r.Notes...)
 }
 
-// CellCommand returns the pattern of the command that checks one cell.
-func CellCommand(m *report.Map) string {
+// cellCommand returns the pattern of the command that checks one cell.
+func cellCommand(m *report.Map) string {
 	return fmt.Sprintf("lockcheck check %s --%s VALUE --%s VALUE", Spell(m.Question, m.Question.Command), m.X.Flag, m.Y.Flag)
 }
 

@@ -97,9 +97,9 @@ type GridRow struct {
 	Note    string // the number of the note that has the row's further flags, or empty
 }
 
-// GridOf lays out a matrix. A few selected protocols are the columns, and the
+// gridOf lays out a matrix. A few selected protocols are the columns, and the
 // library's many protocols are the rows.
-func GridOf(m *report.Matrix) Grid {
+func gridOf(m *report.Matrix) Grid {
 	byProtocol, byFault := Grid{Corner: "protocol", Columns: RowHeadings(m)}, Grid{Corner: "faults", Details: map[int][]string{}}
 	for _, faults := range byProtocol.Columns {
 		byFault.Rows = append(byFault.Rows, GridRow{Heading: faults})

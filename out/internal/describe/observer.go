@@ -16,7 +16,7 @@ func crossesResources(e *report.Exposure) bool {
 }
 
 func crossResourceRisk(e *report.Exposure) Risk {
-	return Risk{"an old holder can write one resource after a newer holder wrote another", e.CrossResource.Flags}
+	return Risk{Text: "an old holder can write one resource after a newer holder wrote another", Flags: e.CrossResource.Flags}
 }
 
 // isObserversAssertion reports whether a name stands for no-write-without-lock of the observer. A

@@ -18,11 +18,11 @@ func proofClaim(res *checker.Result) []string {
 	}
 	if res.Verdict == checker.Safe && followsCheck(res) {
 		proved := &checker.Result{Properties: filter(res.Properties, func(q checker.PropertyResult) bool { return onlyWith(res, q) == "" })}
-		claim := fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), AllHold(proved), prose.Plural(p.Views, "abstract state"))
+		claim := fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), allHold(proved), prose.Plural(p.Views, "abstract state"))
 		return nonEmpty(claim, prose.Sentence(LivenessSize(res)), restated)
 	}
 	if res.Verdict == checker.Safe {
-		return nonEmpty(fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), AllHold(res), Counts(res)), restated)
+		return nonEmpty(fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), allHold(res), searchCounts(res)), restated)
 	}
 	if lacksOnlyLiveness(res) {
 		return nonEmpty("The search with more clients did not finish: "+report.LimitText(res.Limit)+".", restated)
@@ -81,8 +81,8 @@ func LivenessSize(res *checker.Result) string {
 	return ""
 }
 
-// ProofScope says what the SAFE of a request for any number of clients leaves unproved, or returns "".
-func ProofScope(r *report.Report) string {
+// proofScope says what the SAFE of a request for any number of clients leaves unproved, or returns "".
+func proofScope(r *report.Report) string {
 	size := LivenessSize(r.Result)
 	if r.Result.Verdict != checker.Safe || size == "" {
 		return ""

@@ -11,12 +11,9 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// ConfirmLabel marks the fact whose text is a command.
-const ConfirmLabel = "Confirm"
-
-// Recommendation gives the settings that meet the user's requirements and what they change, or
-// says why there are none. It is empty if that is undecided, which [ToleranceConditions] reports.
-func Recommendation(t *report.Tolerances) (facts Facts) {
+// recommendationFacts gives the settings that meet the user's requirements and what they change, or
+// says why there are none. It is empty if that is undecided, which [toleranceConditions] reports.
+func recommendationFacts(t *report.Tolerances) (facts Facts) {
 	r := t.Recommendation
 	if r == nil || r.Undecided {
 		return nil
@@ -31,7 +28,7 @@ func Recommendation(t *report.Tolerances) (facts Facts) {
 	noSettings := r.Options == ""
 	switch {
 	case r.Concession != nil:
-		return concessionFacts(r).With(ConfirmLabel, CheckCommand(t.Request, r.Concession.Command))
+		return concessionFacts(r).WithCommands("Confirm", CheckCommand(t.Request, r.Concession.Command))
 	case noSettings && r.Keep: // the lock has no lease
 		return facts.With(label, keepText(r))
 	case noSettings && r.Varied == nil: // there was nothing to try
@@ -54,14 +51,14 @@ func Recommendation(t *report.Tolerances) (facts Facts) {
 	}
 
 	if r.ModelOnly {
-		facts = facts.With("Untested", "This comes from the model alone, because no test runs a real client of this lock. Try it before you rely on it.")
+		facts = facts.withUntested("This comes from the model alone, because no test runs a real client of this lock. Try it before you rely on it.")
 	}
 	if !r.Keep {
-		facts = facts.With("Effect", FigureChanges(r)...)
+		facts = facts.With("Effect", figureChanges(r)...)
 		facts = facts.With("Also", append(alternatives(r), r.Remedy.Advice)...)
 	}
 	facts = facts.With("Still at risk", remainingRisks(r)...)
-	return facts.With(ConfirmLabel, CheckCommand(t.Request, r.Command))
+	return facts.WithCommands("Confirm", CheckCommand(t.Request, r.Command))
 }
 
 // asksToSurvive reports whether the user gave a pause, delay, work time or outage that the lock
@@ -110,7 +107,7 @@ func concessionFacts(r *report.Recommendation) Facts {
 }
 
 // remainingRisks says what the recommended settings do not cover. It names the outages that can
-// still cost the lock only if the user asked about availability; [Outages] has them otherwise.
+// still cost the lock only if the user asked about availability; [outageSentences] has them otherwise.
 func remainingRisks(r *report.Recommendation) (sentences []string) {
 	if r.Caution != "" {
 		sentences = append(sentences, prose.Sentence(r.Caution))
@@ -268,9 +265,9 @@ func settingLines(opening string, settings []report.OptionChange, closing ...str
 	return append(lines, closing...)
 }
 
-// FigureChanges compares the recommended settings with the present ones, in lines such as
+// figureChanges compares the recommended settings with the present ones, in lines such as
 // "safe pause: under 45s (now 30s)".
-func FigureChanges(r *report.Recommendation) (lines []string) {
+func figureChanges(r *report.Recommendation) (lines []string) {
 	figures := r.Figures
 	if !r.Trade { // to judge a trade, the user needs every figure
 		figures = filter(figures, func(f report.FigureChange) bool {

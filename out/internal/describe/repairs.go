@@ -72,15 +72,15 @@ func counterfactualText(r *report.Report) string {
 		return ""
 	}
 	i := c.Divergence()
-	now := Impossible(&q.Trace.Steps[i], &c.Steps[i])
+	now := impossibleStep(&q.Trace.Steps[i], &c.Steps[i])
 	if c.Steps[i].Step != nil {
 		now = strings.TrimRight(c.Steps[i].Step.Say, ". ")
 	}
 	return fmt.Sprintf("with %s the same schedule diverges at step %d: %s", Spell(r, c.Flags), i+1, now)
 }
 
-// Impossible says that a repair rules a step out.
-func Impossible(was *checker.Step, now *report.Altered) string {
+// impossibleStep says that a repair rules a step out.
+func impossibleStep(was *checker.Step, now *report.Altered) string {
 	if text := scene.Sentence(was); text != "" {
 		return "it is impossible that " + text
 	}

@@ -51,8 +51,8 @@ func grouped(rows []GridRow) (sorted []GridRow) {
 	return append(sorted, rows...)
 }
 
-// FaultMeaning says what happens in a row of the table, or returns "" for several faults.
-func FaultMeaning(heading string) string {
+// faultMeaning says what happens in a row of the table, or returns "" for several faults.
+func faultMeaning(heading string) string {
 	switch heading {
 	case report.SlowWork:
 		return "the work outlasts the lease"
@@ -77,7 +77,7 @@ func (r GridRow) Meaning() string {
 	if strings.Contains(r.Heading, ",") {
 		return "these faults together"
 	}
-	return FaultMeaning(r.Heading)
+	return faultMeaning(r.Heading)
 }
 
 // Label says what happens in a row and what --faults calls it, before the number of any note: "nothing fails

@@ -78,7 +78,7 @@ func TestImmunityHasItsConditionInTheHeadline(t *testing.T) {
 func TestJobOfZeroSecondsOutranksNothing(t *testing.T) {
 	short := lock("a", "sss")
 	short.NeedsShortJob = true
-	got := Conclusion(&report.Matrix{Selected: true, Rows: []report.MatrixRow{short, lock("b", "UsU")}})
+	got := tableHeadline(&report.Matrix{Selected: true, Rows: []report.MatrixRow{short, lock("b", "UsU")}})
 	if !strings.Contains(got, "the SAFE of a assumes a job of 0s. Add --job-time") {
 		t.Errorf("got %s", got)
 	}

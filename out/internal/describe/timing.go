@@ -12,16 +12,16 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// marginOf is [MarginValues] with the number of clients, if the result is about any number.
+// marginOf is [marginValues] with the number of clients, if the result is about any number.
 func marginOf(r *report.Report) string {
 	if r.Margin == nil || exactSize(r) == "" {
-		return MarginValues(r.Margin)
+		return marginValues(r.Margin)
 	}
-	return exactSize(r) + ": " + MarginValues(r.Margin)
+	return exactSize(r) + ": " + marginValues(r.Margin)
 }
 
-// MarginValues gives the values on both sides of a margin; "" for nil.
-func MarginValues(m *report.Margin) string {
+// marginValues gives the values on both sides of a margin; "" for nil.
+func marginValues(m *report.Margin) string {
 	switch {
 	case m == nil:
 		return ""
@@ -79,8 +79,8 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	return prose.Sentence(withLease(renewal) + faults)
 }
 
-// LeaseText returns a text like "a 30s lease that is renewed every 10s", or "" for nil.
-func LeaseText(r *report.Renewal) string {
+// leasePhrase returns a text like "a 30s lease that is renewed every 10s", or "" for nil.
+func leasePhrase(r *report.Renewal) string {
 	if r == nil {
 		return ""
 	}
@@ -98,7 +98,7 @@ func withLease(r *report.Renewal) string {
 	if r == nil {
 		return ""
 	}
-	return "with " + LeaseText(r) + ", "
+	return "with " + leasePhrase(r) + ", "
 }
 
 // jobTime gives the total of a job of several steps, and says if that outlasts the lease.
@@ -117,8 +117,8 @@ func jobTime(r *report.Report) string {
 	return ""
 }
 
-// WorkTime says how long the work may take under the faults of a SAFE result, or "".
-func WorkTime(r *report.Report) string {
+// workTimeText says how long the work may take under the faults of a SAFE result, or "".
+func workTimeText(r *report.Report) string {
 	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
 		return ""
 	}
@@ -193,8 +193,8 @@ func unlessFencing(r *report.Report) string {
 	return "If you cannot fence, "
 }
 
-// TimingClaim says how the verdict depends on the durations.
-func TimingClaim(r *report.Report) []string {
+// timingClaim says how the verdict depends on the durations.
+func timingClaim(r *report.Report) []string {
 	shown := r.Violation()
 	var ignored, single string
 	switch {
@@ -202,10 +202,10 @@ func TimingClaim(r *report.Report) []string {
 		ignored = ignoredDurations(r, shown)
 	case shown == nil || r.Single != nil && hasFault(shown.Trace, r.Single.Fault):
 		// Beside a run without that fault, it would suggest that a shorter one avoids the violation.
-		single = Single(r.Single, r.Renewal)
+		single = singleFaultLimit(r.Single, r.Renewal)
 	}
 
-	work := WorkTime(r)
+	work := workTimeText(r)
 	if m, w := r.Margin, r.Work; w != nil && w.FirstUnsafe == "" && !w.Undecided && m != nil && m.FirstUnsafe == "" && MarginText(r) != "" {
 		work = "" // slow work is no worse than a pause of any length
 	}

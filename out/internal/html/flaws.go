@@ -3,7 +3,6 @@ package html
 import (
 	"strings"
 
-	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
@@ -29,22 +28,15 @@ type FlawStep struct {
 	Outcome string `json:"outcome"` // such as VIOLATION, LOOP for the first step that repeats, or empty
 }
 
-// FurtherFlaws returns the findings of a report after the first, each with at most maxSteps steps.
-func FurtherFlaws(r *report.Report, maxSteps int) []Flaw {
+// FurtherFlaws returns the findings of an answer after the first, each with at most maxSteps steps.
+func FurtherFlaws(a *describe.Answer, maxSteps int) []Flaw {
 	all := []Flaw{}
-	for i, found := range r.FurtherFlaws {
-		shown := found.Report.WithFaultlessRun()
-		facts := describe.FlawFacts(found)
+	for _, f := range a.FurtherFindings() {
 		flaw := Flaw{
-			Name:      strings.ToLower(describe.FlawName(i + 1)),
-			Heading:   describe.FlawName(i+1) + ": " + describe.FlawHarm(found),
-			Sentences: append([]string{}, describe.FlawSentences(found)...),
-			Steps:     []FlawStep{},
-			Draw:      facts.Text(describe.DrawLabel),
-			Fix:       facts.Text("Fix"),
-			Verify:    facts.Text(describe.VerifyLabel),
+			Name: strings.ToLower(f.Name), Heading: f.Name + ": " + f.Harm, Sentences: append([]string{}, f.Sentences...),
+			Steps: []FlawStep{}, Draw: f.Draw, Fix: f.Fix, Verify: f.Verify,
 		}
-		s := scene.Continued(shown, scene.Shown(shown))
+		s := scene.Continued(f.Report, scene.Shown(f.Report))
 		for _, step := range s.Outline(maxSteps) {
 			item := FlawStep{Number: step.Index, Time: step.Time, Text: prose.Clip(s.Caption(step) + step.Aside()), Fault: step.Fault}
 			if startsLoop := s.Trace.Loop != nil && step.Index == *s.Trace.Loop+1; startsLoop {

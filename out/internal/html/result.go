@@ -1,7 +1,6 @@
 package html
 
 import (
-	"cmp"
 	"fmt"
 	"html/template"
 	"io"
@@ -20,8 +19,12 @@ import (
 // That is the trace of q, or the report's own if q is nil. The page shows fewer steps
 // if that is needed to stay within maxBytes.
 func Result(w io.Writer, r *report.Report, q *checker.PropertyResult, maxBytes int) error {
+	if q == nil {
+		r = r.WithFaultlessRun()
+		q = scene.Shown(r)
+	}
 	for steps := MaxSteps; ; steps /= 2 {
-		text, err := execute(resultTemplate(), newPage(r, cmp.Or(q, scene.Shown(r)), steps))
+		text, err := execute(resultTemplate(), newPage(r, q, steps))
 		switch {
 		case err != nil:
 			return err
@@ -39,7 +42,7 @@ type page struct {
 	verdict
 	Model                report.Model
 	Tool, About, Command string
-	Properties           []property
+	Properties           []describe.Property
 	Flaws                []Flaw
 
 	Traced                  bool // whether the remaining fields are set
@@ -57,14 +60,11 @@ type page struct {
 
 type verdict struct {
 	Verdict, Class  string
-	Answer          string
-	Opening         []string
-	Advice          describe.Facts
+	Headline        string
+	Answer          *describe.Answer // nil for a cover
 	Claim, Warnings []string
 	Facts           describe.Facts
 }
-
-type property struct{ Name, Class, Decision, Says string }
 
 // schedule is the counterexample under a repair, from where it diverges.
 type schedule struct {
@@ -77,26 +77,20 @@ type scheduleStep struct {
 	Text   string
 }
 
-func verdictOf(r *report.Report) verdict {
-	facts := append(describe.FullRequest(r).With("Assumes", r.Assumptions...), describe.Method(r)...)
-	if r.Walks == nil && r.Origin == "" && r.Violation() == nil {
-		facts = slices.Concat(facts, describe.Skipped(r), describe.Coverage(r, true))
-	}
-	opening, advice := describe.Opening(r)
-	return verdict{
-		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(), Answer: prose.Capitalize(describe.Answer(r)), Opening: opening, Advice: advice,
-		Claim: describe.Claim(r), Warnings: describe.Caveats(r),
-		Facts: facts.With("Note", describe.Notes(r)...),
-	}
-}
-
 func newPage(r *report.Report, shown *checker.PropertyResult, maxSteps int) *page {
-	about := describe.ModelName(report.Model{Name: describe.Subject(r), Title: r.Model.Title})
-	p := &page{verdict: verdictOf(r), Model: r.Model, Tool: r.Tool, About: about, Command: describe.Command(r)}
-	for _, q := range r.Result.Properties {
-		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(r, q), describe.Meaning(r, q)})
+	a := describe.AnswerOf(r)
+	d := describe.DetailsOf(r, a.Sentences, true)
+	facts := append(d.Request.With("Assumes", r.Assumptions...), d.Method...)
+	if r.Walks == nil && r.Origin == "" && r.Violation() == nil {
+		facts = slices.Concat(facts, d.Skipped, d.Coverage)
 	}
-	p.Flaws = FurtherFlaws(r, maxSteps)
+
+	about := describe.ModelName(report.Model{Name: describe.Subject(r), Title: r.Model.Title})
+	p := &page{Model: r.Model, Tool: r.Tool, About: about, Command: d.Command, Properties: d.Properties, Flaws: FurtherFlaws(a, maxSteps)}
+	p.verdict = verdict{
+		Verdict: a.Verdict, Class: r.Result.Verdict.String(), Headline: prose.Capitalize(a.Continuation()), Answer: a,
+		Claim: d.Claim, Warnings: d.Caveats, Facts: facts.With("Note", d.Notes...),
+	}
 	if shown != nil {
 		p.addTrace(r, shown, maxSteps)
 	}
@@ -112,7 +106,7 @@ func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps in
 	}
 	switch {
 	case q.Kind == report.Cover: // the report's verdict is only about the negated cover
-		p.verdict = verdict{Verdict: "REACHED", Answer: prose.Capitalize(s.Title), Facts: describe.FullRequest(r)}
+		p.verdict = verdict{Verdict: "REACHED", Headline: prose.Capitalize(s.Title), Facts: describe.DetailsOf(r, nil, true).Request}
 		p.Properties, p.Command = nil, ""
 	case q.Kind == report.Example:
 		p.Heading, p.Remark = "An example run", s.Summary()

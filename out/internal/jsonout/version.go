@@ -109,7 +109,7 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 	}
 	j := &resultKeys{
 		Command: r.Command, Options: append([]string{}, r.Origins...), Notes: append([]string{}, r.Notes...),
-		Work: jsonLimitOf(r.Work), Single: jsonLimitOf(r.Single), Answer: describe.Answer(r), Exposure: v.exposure(r),
+		Work: jsonLimitOf(r.Work), Single: jsonLimitOf(r.Single), Answer: describe.HeadlineOf(r).Continuation(), Exposure: v.exposure(r),
 		Diagnosis: v.diagnosis(describe.Diagnosed{Diagnosis: r.Diagnosis}),
 	}
 	j.Conditions = append([]report.Condition{}, (&report.Compared{Report: r, Caveats: r.CaveatList}).Conditions()...)
@@ -120,7 +120,7 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 		j.Notes = append(j.Notes, size)
 	}
 	for i, flaw := range r.Flaws() {
-		j.Flaws = append(j.Flaws, jsonFlawOf(flaw, i > 0))
+		j.Flaws = append(j.Flaws, jsonFlawOf(i, flaw))
 	}
 	for _, q := range r.Requirements {
 		outage := cmp.Or(q.Outage, &report.OutageScope{})
@@ -133,20 +133,21 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 }
 
 // jsonFlawOf converts a finding. The trace of the first is among the result's properties already.
-func jsonFlawOf(flaw report.Flaw, withTrace bool) jsonFlaw {
+func jsonFlawOf(index int, flaw report.Flaw) jsonFlaw {
+	described := describe.FindingOf(index, flaw)
+	withTrace := index > 0
 	if withTrace { // a further finding has no other place for its run without a fault
 		flaw.Report = flaw.Report.WithFaultlessRun()
 		flaw.Claim.Command = flaw.Report.Command
 	}
-	j := jsonFlaw{Property: flaw.Claim.Property, Text: describe.FlawHarm(flaw), Command: flaw.Claim.Command, Needs: flaw.Report.NeededFaults}
+	j := jsonFlaw{Property: flaw.Claim.Property, Text: described.Harm, Command: flaw.Claim.Command, Needs: flaw.Report.NeededFaults}
 	if flaw.Repair != nil {
 		j.Repair = &flaw.Repair.Flags
 	}
 	if withTrace {
-		facts := describe.FlawFacts(flaw)
 		j.Size = flaw.Size
-		j.Fix = facts.Text("Fix")
-		j.Verify = facts.Text(describe.VerifyLabel)
+		j.Fix = described.Fix
+		j.Verify = described.Verify
 		j.Trace = jsonTraceOf(flaw.Report.Violation().Trace)
 	}
 	return j

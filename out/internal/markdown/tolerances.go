@@ -2,7 +2,6 @@ package markdown
 
 import (
 	"io"
-	"slices"
 	"strings"
 
 	"lockcheck/checker/report"
@@ -10,19 +9,36 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// Tolerances writes what a lock survives as a table of two columns.
+// Tolerances writes what a lock survives, and then the figures as a table of two columns.
 func Tolerances(w io.Writer, t *report.Tolerances) error {
-	facts := append(describe.Tolerances(t), describe.Recommendation(t)...)
-	if t.Limit != nil {
-		facts = facts.With("INCOMPLETE", report.LimitText(t.Limit))
+	a := describe.ThresholdOf(t)
+	m := &document{}
+	m.paragraph("### " + a.Verdict + ": " + Escape(prose.Clip(a.Clause)))
+	for _, warning := range a.Warnings {
+		m.paragraphs(prose.Sentence(warning))
 	}
-	text := Escape(strings.Join(slices.DeleteFunc([]string{
-		prose.Sentence(describe.TolerancesAnswer(t)), prose.Sentence(describe.TolerancesExcept(t)),
-	}, func(s string) bool { return s == "" }), " ")) + "\n\n"
-	text += tableRow([]string{Escape(t.Request.Model.Name), Escape(t.Request.Model.Title)}) + "|---|---|\n"
-	for _, f := range facts {
-		text += tableRow([]string{f.Label, Escape(strings.Join(f.Texts, "; "))})
+	for _, part := range a.Parts {
+		m.part(part)
 	}
-	_, err := io.WriteString(w, text)
+
+	m.folded("Details", func() {
+		m.b.WriteString(tableRow([]string{Escape(t.Request.Model.Name), Escape(t.Request.Model.Title)}) + "|---|---|\n")
+		for _, f := range a.Figures {
+			m.b.WriteString(tableRow([]string{f.Label, Escape(strings.Join(f.Texts, "; "))}))
+		}
+	})
+	_, err := io.WriteString(w, m.b.String())
 	return err
+}
+
+func (m *document) part(part describe.Part) {
+	for _, list := range part.Lists {
+		var items []string
+		for _, item := range list.Items {
+			items = append(items, Escape(item))
+		}
+		m.list(Escape(list.Heading), items)
+	}
+	m.paragraphs(part.Sentences...)
+	m.facts(part.Facts)
 }

@@ -19,8 +19,8 @@ import (
 func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title string, notes []string) {
 	if q.Kind == report.Example {
 		title, notes = Verdict(r)
-		if describe.AnswerNamesProperties(r) { // that answer is mostly about what the run does not show
-			scope := describe.Verdict(r) + ", " + describe.Answer(r) + "."
+		if h := describe.HeadlineOf(r); h.IsNarrowed { // that answer is mostly about what the run does not show
+			scope := h.Verdict + ", " + h.Continuation() + "."
 			return describe.Subject(r) + ": " + s.Property, append([]string{scope}, notes...)
 		}
 		return title, append(notes, prose.Sentence(s.Title+": "+s.Property))
@@ -105,15 +105,15 @@ func WrapTitle(title string) []string {
 
 // Verdict returns the answer of a report as a heading, and what a SAFE does not cover.
 func Verdict(r *report.Report) (title string, notes []string) {
-	answer, separator := describe.Answer(r), ": "
-	if r.Result.Verdict == checker.Safe || describe.MissesRequirement(r) {
+	h, separator := describe.HeadlineOf(r), ": "
+	if h.NeedsNoColon {
 		separator = " "
 	}
 	notes = Warning(r)
 	if notes == nil && r.Result.Verdict == checker.Safe && len(r.Config.FaultsOff)+len(r.CaveatList) > 0 {
 		notes = []string{"Other faults or jobs may break it. `lockcheck check` lists them, and its assumptions."}
 	}
-	return describe.Subject(r) + selection(r) + " is " + describe.Verdict(r) + separator + answer, notes
+	return describe.Subject(r) + selection(r) + " is " + h.Verdict + separator + h.Continuation(), notes
 }
 
 // selection names the properties of a SAFE that omits others, which its example run may violate.
@@ -121,7 +121,7 @@ func selection(r *report.Report) string {
 	if r.Result.Verdict != checker.Safe || !slices.ContainsFunc(r.Skipped, func(s report.Skipped) bool { return s.Deselected }) {
 		return ""
 	}
-	if describe.AnswerNamesProperties(r) {
+	if describe.HeadlineOf(r).IsNarrowed {
 		return ""
 	}
 	var names []string

@@ -3,7 +3,6 @@ package svg
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"lockcheck/checker/report"
@@ -33,8 +32,7 @@ var fills = map[string]string{
 // Map draws the verdicts over two durations.
 func Map(w io.Writer, m *report.Map) error {
 	d := &document{}
-	notes := text.Facts(slices.Concat(describe.Request(m.Question), describe.MapFacts(m)).With("One cell", describe.CellCommand(m)).
-		With("Caveat", m.Question.CaveatList.Warnings().Texts()...))
+	notes := text.Facts(describe.MapFacts(m))
 
 	width := mapLeft + mapSide + mapRight
 	height := mapTop + mapSide + mapBottom + mapLine*2 + len(notes)*13 + 16

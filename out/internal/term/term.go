@@ -8,12 +8,8 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// Width is the width of all text output, and Height that of the screen that a
-// brief result fits.
-const (
-	Width  = 80
-	Height = 24
-)
+// Width is the width of all text output.
+const Width = 80
 
 // TextOptions control the text format.
 type TextOptions struct {

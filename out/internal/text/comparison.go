@@ -117,7 +117,7 @@ func differenceLines(c *report.Comparison, colour bool) string {
 			text, level := d.String(), d.Severity.String()
 			if d.Kind == "verdict" && k.Verdict() == words.Unsafe {
 				r := k.Unabridged().Report
-				text += ": " + strings.TrimSpace(describe.Answer(r)+". "+describe.Cause(r, r.Violation()))
+				text += ": " + strings.TrimSpace(describe.HeadlineOf(r).Continuation()+". "+describe.Cause(r, r.Violation()))
 			}
 			if d.With != "" {
 				text += "; see " + describe.Command(k.ThirdClient)

@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 
-	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
@@ -33,14 +32,14 @@ func Gate(w io.Writer, suite *report.Comparison, origins []string, opt term.Text
 		}
 		p.gateCheck(check)
 		if check.Report != nil && !check.Failed() {
-			conditions = merged(conditions, describe.Conditions(withoutDoubts(check.Report)))
+			conditions = append(conditions, describe.Conditions(check.Report)...)
 		}
 	}
 
 	if severalChecks {
 		p.blank()
 	}
-	p.facts(conditions)
+	p.facts(conditions.Merged())
 	p.field("Options", origins...)
 	return p.flush(w)
 }
@@ -130,40 +129,4 @@ func (p *printer) gateCheck(c *report.Compared) {
 		p.paragraphs(describe.Requirements(c.Report)...)
 		p.command("See why", "lockcheck check "+c.Command)
 	}
-}
-
-// merged adds more facts to all. Facts with the same label become one, without repeating a text.
-func merged(all, more describe.Facts) describe.Facts {
-	for _, f := range more {
-		i := slices.IndexFunc(all, func(known describe.Fact) bool { return known.Label == f.Label })
-		if i < 0 {
-			all = append(all, f)
-			continue
-		}
-		for _, text := range f.Texts {
-			if !slices.Contains(all[i].Texts, text) {
-				all[i].Texts = append(all[i].Texts, text)
-			}
-		}
-	}
-	return all
-}
-
-// doubts returns the warnings that the deployed values may differ from those read from config files.
-// They could void a SAFE or a threshold's figures, so they follow that headline. Other verdicts get none.
-func doubts(r *report.Report) report.CaveatList {
-	if r.Result != nil && r.Result.Verdict != checker.Safe {
-		return nil
-	}
-	return r.CaveatList.Of(report.CaveatConfig).Warnings()
-}
-
-// withoutDoubts returns a copy of a report without its [doubts], so that they are not printed twice.
-func withoutDoubts(r *report.Report) *report.Report {
-	printed := doubts(r)
-	rest := *r
-	rest.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), func(c report.Caveat) bool {
-		return slices.Contains(printed, c)
-	})
-	return &rest
 }

@@ -6,6 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/term"
 )
 
@@ -17,7 +18,7 @@ func TestFlagsOfRisksFormOneColumn(t *testing.T) {
 		{Kind: "reap", Outcome: report.Breaks, Flags: "--faults partition,restart,renewal-stops,reap,freeze,duplicate"},
 	}}}
 	p := newPrinter(term.TextOptions{})
-	p.exposed(r)
+	p.risks(describe.AnswerOf(r))
 	const want = `But outside this check:
   a network partition can violate p           --faults partition
   a delayed message of 26.667s can violate p  --delay 26.667s

@@ -149,6 +149,10 @@ func (c check) mainAssumption() report.CaveatList {
 		return nil
 	}
 
+	if instead := assumes.InsteadFor(c.Settings.Params); instead != "" {
+		return report.CaveatList{report.Assumption(report.CaveatAssumed, instead, "")}
+	}
+
 	noun, topic := "this assumption", report.Topic(0)
 	if assumes.IsRestriction {
 		noun, topic = "the restriction", report.AboutRestriction
@@ -178,18 +182,24 @@ func (c check) defaultDurations() report.CaveatList {
 	}
 
 	var flags, clauses, apartFromWork []string
+	explanation := ""
 	for _, d := range assumed {
 		flags = append(flags, "--"+d.Flag+" "+d.Text)
 		clauses = append(clauses, c.assumedValue(d))
-		if isInstantWork := d.Flag == "work" && d.Value.Sign() == 0; !isInstantWork {
+		isInstantWork := d.Flag == "work" && d.Value.Sign() == 0
+		if isInstantWork && c.jobTakesTime() { // "--work 0s" alone would seem to deny --job-time
+			explanation = " With --work 0s, " + instantOtherSteps + "."
+		}
+		if !isInstantWork || c.jobTakesTime() {
 			apartFromWork = append(apartFromWork, c.assumedValue(d))
 		}
 	}
 	return report.CaveatList{{
 		Kind:                 report.CaveatAssumed,
-		Text:                 "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + ".",
+		Text:                 "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + "." + explanation,
 		Brief:                strings.Join(clauses, ", "),
 		BriefBesideWorkLimit: strings.Join(apartFromWork, ", "),
+		About:                report.AboutDefaultDurations,
 	}}
 }
 
@@ -208,14 +218,22 @@ func (c check) assumedDurations() (assumed []murphi.DurationSetting) {
 	return assumed
 }
 
+// instantOtherSteps is what --work 0s means if another duration bounds the job.
+const instantOtherSteps = "the client's other steps take no time"
+
+func (c check) jobTakesTime() bool {
+	job := c.JobTime()
+	return job != nil && job.Sign() > 0
+}
+
 // assumedValue says in a few words what the value of a duration means.
 func (c check) assumedValue(d murphi.DurationSetting) string {
 	zero := map[string]string{
 		"work": "instant work", "shutdown": "the work stops at once", "buffer": "no buffering",
 		c.FlagOf("drift"): "equal clock rates", c.FlagOf("travel"): "no latency",
 	}
-	if job := c.JobTime(); job != nil && job.Sign() > 0 { // another duration bounds the job
-		delete(zero, "work")
+	if c.jobTakesTime() {
+		zero["work"] = instantOtherSteps
 	}
 	switch {
 	case d.Value.Sign() == 0 && zero[d.Flag] != "":

@@ -6,7 +6,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/model/murphi"
 )
 
 // addConditions adds the conditions that are no caveats, because a released gate passes with them.
@@ -19,16 +21,45 @@ func (c check) addConditions(r *report.Report) {
 
 	// The data is safe beside a lesser harm only under the conditions that a SAFE would have.
 	if res.Verdict == checker.Unsafe {
-		for _, caveat := range c.conditions() {
-			if caveat.Kind.IsCondition() {
-				condition := caveat.AsCondition()
-				condition.Kind = ""
-				r.OtherConditions = append(r.OtherConditions, condition)
-			}
-		}
+		r.OtherConditions = append(r.OtherConditions, asConditions(c.conditions())...)
 	}
 	r.OtherConditions = append(r.OtherConditions, c.markedConditions()...)
 	r.Omissions = c.leftOut()
+}
+
+// AddConditionsOfSafePart is for a report that calls some kinds of fault safe beside its verdict, or safe
+// up to some length. It adds the conditions that a SAFE with those faults would have.
+func AddConditionsOfSafePart(config *subject.Config, r *report.Report, kinds ...string) {
+	safePart := check{new(*config)}
+	safePart.Settings.Faults = slices.Clone(config.Settings.Faults)
+	safePart.Asked.Params = subject.Merged(config.Asked.Params, nil)
+	for _, kind := range kinds {
+		if !safePart.Enables(kind) {
+			safePart.Settings.Faults = append(safePart.Settings.Faults, murphi.FaultBudget{Kind: kind, Max: 1})
+		}
+		if flag := config.BoundFlag(kind); flag != "" && !config.Given(flag) { // it was varied, so its default is not assumed
+			safePart.Asked.Params[flag] = ""
+		}
+	}
+
+	caveats := safePart.conditions()
+	listsDefaults := func(c report.Caveat) bool { return c.About == report.AboutDefaultDurations }
+	if slices.ContainsFunc(r.CaveatList, listsDefaults) {
+		caveats = slices.DeleteFunc(caveats, listsDefaults)
+	}
+	r.OtherConditions = slices.Concat(r.OtherConditions, asConditions(caveats), safePart.markedConditions())
+}
+
+// asConditions returns the caveats that are conditions, in a form that no gate rejects.
+func asConditions(caveats report.CaveatList) (all []report.Condition) {
+	for _, caveat := range caveats {
+		if caveat.Kind.IsCondition() && !caveats.Restates(caveat) {
+			condition := caveat.AsCondition()
+			condition.Kind = ""
+			all = append(all, condition)
+		}
+	}
+	return all
 }
 
 // markedConditions returns the catalogue's conditions for a library lock, or else the model's own assumptions.

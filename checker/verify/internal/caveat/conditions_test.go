@@ -102,3 +102,28 @@ func TestLesserHarmHasTheOmissionsOfItsFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestUntimedCheckOfAUsersModelHasItsUntimedCondition(t *testing.T) {
+	const condition = "the work ends in time"
+	model := edited(timed, "const\n", `--! assumes-untimed "`+condition+`"`+"\nconst\n")
+	for _, isTimed := range []bool{false, true} {
+		plan, err := model.Plan(verify.Request{Faults: "crash", Timed: isTimed})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := plan.Check(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := conditionsAbout(r, condition); (got == nil) != isTimed {
+			t.Errorf("timed is %t, and the conditions are %v", isTimed, r.Conditions())
+		}
+	}
+}
+
+func TestRenewedLeaseAssumesRenewalsAndNotAShortJob(t *testing.T) {
+	r := checkLibrary(t, "ttl", verify.Request{Faults: "none", Params: flags{"renewal": "checked"}})
+	if got := r.CaveatList.Of(report.CaveatAssumed); len(got) != 1 || got[0].Text != "SAFE assumes that renewals come in time." {
+		t.Errorf("got %v", got)
+	}
+}

@@ -47,7 +47,7 @@ interface Violation { property: string; step: number; says: string; why: string 
 interface Run { intro: string; view: View; moments: Moment[]; writes: Write[]; violations: Violation[]; bars?: Bar[] }
 
 interface Remedy { flags: string; params: Params; faults?: string; title: string; helps: boolean; says: string }
-interface Answer { clause: string; except: string; sentences: string[]; exposed: string; risks: string[]; facts: { label: string; texts: string[] }[]; findings: FurtherFinding[] }
+interface Answer { clause: string; except: string; sentences: string[]; exposed: string; risks: string[]; facts: { label: string; texts: string[]; command: boolean }[]; findings: FurtherFinding[] }
 interface FurtherFinding { heading: string; sentences: string[]; draw: string; fix: string; verify: string; steps: { number: number; time: string; text: string; fault: string; outcome: string }[] }
 interface Check {
   example?: Run;

@@ -41,22 +41,6 @@ func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
 	}
 }
 
-func TestTheSmallerSizeIsNamedOnlyIfAPromiseRestsOnIt(t *testing.T) {
-	r := &report.Report{
-		Result:   &checker.Result{Verdict: checker.Safe},
-		Exposure: &report.Exposure{Size: "--clients 2", Faults: []report.FaultEffect{{Kind: "pause", Outcome: report.Breaks}}},
-	}
-	namesSize := func(f out.AnswerFact) bool { return strings.Contains(f.Texts[0], "--clients 2") }
-	if facts := answerOf(r).Facts; slices.ContainsFunc(facts, namesSize) {
-		t.Errorf("a list of risks has a size of its own: %v", facts)
-	}
-
-	r.Single = &report.FaultLimit{Fault: "pause", LastSafe: "24h"}
-	if facts := answerOf(r).Facts; !slices.ContainsFunc(facts, namesSize) {
-		t.Errorf("a safe pause lacks its size: %v", facts)
-	}
-}
-
 func TestEveryFaultIsDescribed(t *testing.T) {
 	c, err := catalog()
 	if err != nil {

@@ -5,10 +5,8 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"slices"
 	"strings"
 
-	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
@@ -27,7 +25,7 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 	c := &Check{
 		Verdict: r.Result.Verdict.String(), Says: strings.Join(out.Said(r), " "), Margin: out.MarginText(r), Text: text.String(),
 		Command: "lockcheck check " + r.Command, Remedies: []Remedy{}, Meanings: map[string]string{}, Caveats: caveats(r),
-		Answer: answerOf(r),
+		Answer: out.AnswerOf(r),
 	}
 	if r.Vacuous != "" {
 		c.Says = "Vacuous: " + r.Vacuous + ". " + c.Says
@@ -50,17 +48,6 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 		c.Example, err = example(ctx, p, r)
 	}
 	return c, err
-}
-
-// answerOf returns the terminal's answer, but names only the check's own size beside a SAFE whose
-// advice is a list of risks. A harm that fewer clients suffer is one for more clients too.
-func answerOf(r *report.Report) out.Answer {
-	answer := out.AnswerOf(r)
-	onlyRisks := r.Result.Verdict == checker.Safe && r.Single == nil // a safe pause may not carry over
-	if onlyRisks {
-		answer.Facts = slices.DeleteFunc(answer.Facts, func(f out.AnswerFact) bool { return f.Label == "Advice" })
-	}
-	return answer
 }
 
 // report runs a check as the command line does.

@@ -24,7 +24,7 @@ func (e *Engine) tolerances(ctx context.Context, r *CheckRequest) (*Tolerances, 
 	}
 	found := &Tolerances{Command: "lockcheck threshold " + verify.Request{Params: withFeaturesOff(setup.Params, p)}.Command(cmp.Or(setup.Protocol, sourceName))}
 	for _, f := range out.MainTolerances(t) {
-		found.Figures = append(found.Figures, Figure(f))
+		found.Figures = append(found.Figures, Figure{f.Label, f.Texts})
 	}
 	if t.Limit != nil {
 		found.Figures = append(found.Figures, Figure{"INCOMPLETE", []string{report.LimitText(t.Limit)}})

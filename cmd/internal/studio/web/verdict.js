@@ -88,8 +88,6 @@ export function VerdictBar({ check, error, more, children }) {
   </div>`;
 }
 
-const commandLabels = ['Verify', 'Code', 'Decide'];
-
 /** A finding that the run on screen would hide. @param {{finding: FurtherFinding}} props */
 function Finding({ finding }) {
   return html`<section class="finding">
@@ -111,8 +109,8 @@ export function Advice({ check }) {
     ${check.details.busy && html`<${Busy} what="Checking the other faults" />`}
     ${answer.exposed && html`<p>${answer.exposed}</p>`}
     ${answer.risks.length > 0 && html`<ul>${answer.risks.map((text) => html`<li>${withCode(capital(text))}</li>`)}</ul>`}
-    <dl class="figures">${answer.facts.map(({ label, texts }) => html`<dt>${label}</dt>
-      <dd>${texts.map((text) => html`<div>${commandLabels.includes(label) ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
+    <dl class="figures">${answer.facts.map(({ label, texts, command }) => html`<dt>${label}</dt>
+      <dd>${texts.map((text) => html`<div>${command ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
     ${answer.findings.map((finding) => html`<${Finding} finding=${finding} />`)}
   </div>`;
 }

@@ -1,10 +1,26 @@
-package text
+package describe
 
 import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/out/internal/describe"
 )
+
+// nextSteps suggests what to do after a result.
+func nextSteps(r *report.Report) (facts Facts) {
+	switch res := r.Result; {
+	case res.Verdict == checker.Incomplete && res.Limit != nil:
+		return pastLimit(r)
+	case r.Command == "":
+	case r.Vacuous == report.Unjudged: // its warning names the call
+	case r.Vacuous == report.NoWrite:
+		return facts.With("Next", "check the condition under which storage accepts a write")
+	case r.Vacuous != "":
+		return facts.With("Next", "allow more clients, faults or time, so that the race is possible")
+	case res.Verdict == checker.Unsafe:
+		return facts.WithCommands("Draw", drawCommand(r))
+	}
+	return nil
+}
 
 // limitHints says how to get past each kind of limit that can end a search early.
 var limitHints = map[string]string{
@@ -28,26 +44,27 @@ var goLimitHints = map[string]string{
 }
 
 // pastLimit says what to do about a search that stopped at a limit.
-func (p *printer) pastLimit(r *report.Report) {
+func pastLimit(r *report.Report) (facts Facts) {
 	kind := r.Result.Limit.Kind
 	a := r.Alternatives
 	if a != nil && a.Exact != "" {
-		p.command("Check", describe.CheckCommand(r, a.Exact))
+		facts = facts.WithCommands("Check", CheckCommand(r, a.Exact))
 		if kind == checker.LimitUnsupported { // its hint says no more
-			return
+			return facts
 		}
 	}
-	p.field("Next", describe.Setting(r, limitHints[kind], goLimitHints[kind]))
+	facts = facts.With("Next", Setting(r, limitHints[kind], goLimitHints[kind]))
 	if a == nil {
-		return
+		return facts
 	}
 	if a.Smaller != "" {
-		p.command("Smaller", describe.CheckCommand(r, a.Smaller))
+		facts = facts.WithCommands("Smaller", CheckCommand(r, a.Smaller))
 	}
 	if a.Proof != "" {
-		p.command("Prove", "lockcheck prove "+describe.Spell(r, a.Proof))
+		facts = facts.WithCommands("Prove", "lockcheck prove "+Spell(r, a.Proof))
 	}
 	if a.RunDir {
-		p.field("Resume", "with --run-dir DIR, --resume continues a search that has stopped")
+		facts = facts.With("Resume", "with --run-dir DIR, --resume continues a search that has stopped")
 	}
+	return facts
 }

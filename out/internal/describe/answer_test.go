@@ -1,0 +1,166 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// ttlReport returns the report of a library lock under a pause, in which these properties are violated.
+func ttlReport(violated ...string) *report.Report {
+	r := &report.Report{
+		Library: true, Command: "ttl", Model: report.Model{Name: "ttl", Title: "Lease lock", File: "ttl.murphi"},
+		Config:          report.Config{Faults: []report.Fault{{Kind: "pause"}}},
+		Result:          &checker.Result{Verdict: checker.Safe},
+		Meanings:        map[string]report.Meaning{"no-stale-write": {Broken: "stale"}, "grant-exclusion": {Broken: "twice"}},
+		OtherConditions: []report.Condition{report.Assumed("the counter is kept", "")},
+	}
+	for _, name := range []string{"no-stale-write", "grant-exclusion"} {
+		q := checker.PropertyResult{Name: name, Kind: "invariant", Decision: checker.Holds}
+		if slices.Contains(violated, name) {
+			q.Decision = checker.Violated
+			q.Trace = &checker.Trace{Steps: []checker.Step{{Fault: "pause"}}}
+			r.Result.Verdict = checker.Unsafe
+		}
+		r.Result.Properties = append(r.Result.Properties, q)
+	}
+	return r
+}
+
+// lines returns each text of some facts after its label.
+func lines(facts Facts) (all []string) {
+	for _, f := range facts {
+		for _, text := range f.Texts {
+			all = append(all, f.Label+": "+text)
+		}
+	}
+	return all
+}
+
+func wantLines(t *testing.T, facts Facts, want ...string) {
+	t.Helper()
+	if diff := cmp.Diff(want, lines(facts)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestSafeHasEachCaveatAndConditionOnce(t *testing.T) {
+	r := ttlReport()
+	r.CaveatList = report.CaveatList{
+		{Kind: report.CaveatConfig, Text: "Another file sets it. Name that file.", Fix: "Name that file."},
+		report.Labelled(report.CaveatUntested, "crash never fired."),
+		report.Assumption(report.CaveatAssumed, "the work is short", "Give yours."),
+		{Kind: report.CaveatSliced, Text: "Some variables are not counted."},
+	}
+	r.Caveats = append(r.CaveatList.Texts(), "A caller added this.")
+	r.OtherConditions = append(r.OtherConditions, report.Assumed("the work is short", ""))
+	r.Skipped = []report.Skipped{{Name: "recoverable", Flags: "--timing any"}}
+
+	a := AnswerOf(r)
+	if !slices.Equal(a.Warnings, r.Caveats[:1]) {
+		t.Errorf("the warnings are %q", a.Warnings)
+	}
+	wantLines(t, a.Facts,
+		"Untested: crash never fired",
+		"Untested: whether the lock can get stuck for good; that needs --timing any",
+		"Assumes: the work is short. Give yours.",
+		"Assumes: the counter is kept",
+		"Note: A caller added this.",
+		"Checked: Lease lock: every order of events")
+	if got := DetailsOf(r, a.Sentences, false).Caveats; !slices.Equal(got, []string{"Some variables are not counted."}) {
+		t.Errorf("the details have the caveats %q", got)
+	}
+}
+
+func TestUnsafeHasConditionsOnlyIfItCallsSomethingSafe(t *testing.T) {
+	const draw = "Draw: lockcheck graph ttl -o trace.svg"
+	wantLines(t, AnswerOf(ttlReport("no-stale-write")).Facts, draw)
+
+	lesser := ttlReport("grant-exclusion")
+	lesser.Omissions = []string{"retries"}
+	a := AnswerOf(lesser)
+	if !slices.Contains(a.Sentences, "Even so, an old holder never overwrites a newer holder's data despite client pauses.") {
+		t.Errorf("the sentences are %q", a.Sentences)
+	}
+	wantLines(t, a.Facts, "Untested: The model leaves out retries", "Assumes: the counter is kept", draw)
+
+	limited := ttlReport("no-stale-write")
+	limited.Config.Timing = "bounded"
+	limited.Margin = &report.Margin{Fault: "pause", Value: "45s", LastSafe: "29.9s", Below: "30s", FirstUnsafe: "30s", Budget: new(1)}
+	if got := lines(AnswerOf(limited).Facts); !strings.Contains(got[0], "under 30s is safe") || got[1] != "Assumes: the counter is kept" {
+		t.Errorf("a limit has the facts %q", got)
+	}
+}
+
+func TestDetailsDoNotCallIgnoredWhatTheLimitUses(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Exposure = &report.Exposure{Enough: &report.SufficientFault{Fault: "pause", Length: "10s"}}
+	r.CaveatList = report.CaveatList{
+		{Kind: report.CaveatIgnored, Text: "--ttl 30s has no effect.", About: report.AboutUntimedDuration},
+		{Kind: report.CaveatIgnored, Text: "--generators 1 has no effect."},
+	}
+	if got := DetailsOf(r, nil, false).Caveats; !slices.Equal(got, []string{"--generators 1 has no effect."}) {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestIncompleteSaysHowToGoOn(t *testing.T) {
+	r := ttlReport()
+	r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitStates, Value: "10"}}
+	r.Alternatives = &report.Alternatives{Smaller: "ttl --faults none"}
+	a := AnswerOf(r)
+	wantLines(t, a.Facts, "Next: raise --max-states", "Smaller: lockcheck check ttl --faults none")
+	if a.Facts[0].IsCommand() || !a.Facts[1].IsCommand() {
+		t.Errorf("only the second is a command: %v", a.Facts)
+	}
+	if claim := DetailsOf(r, a.Sentences, false).Claim; a.Sentences == nil || claim != nil {
+		t.Errorf("the answer says %q, and the details repeat %q", a.Sentences, claim)
+	}
+}
+
+func TestTerminalCountsOnlyFurtherFaults(t *testing.T) {
+	r := ttlReport()
+	r.Exposure = &report.Exposure{Property: "no-stale-write", Reading: &report.ReadingJob{Outcome: report.Breaks}, BothAct: &report.FaultEffect{}}
+	for _, kind := range []string{"failover", "restart", "partition", "reap"} {
+		r.Exposure.Faults = append(r.Exposure.Faults, report.FaultEffect{Kind: kind, Outcome: report.Breaks})
+	}
+	a := AnswerOf(r)
+	if got := a.RisksUpTo(3); len(a.Risks) != 6 || !slices.Equal(got, a.Risks) {
+		t.Errorf("one further fault is counted: %v", got)
+	}
+	want := []Risk{a.Risks[0], a.Risks[1], a.Risks[2], {Text: "2 more faults can do harm", Flags: "--brief=false"}, a.Risks[5]}
+	if got := a.RisksUpTo(2); !slices.Equal(got, want) {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestFiguresHaveTheConditionsOfACheck(t *testing.T) {
+	request := ttlReport()
+	request.Result = nil
+	request.Ambiguity = "--timeout is no lease."
+	limit := report.FaultLimit{Fault: "pause", LastSafe: "19.9s", FirstUnsafe: "20s"}
+	tolerances := &report.Tolerances{Request: request, Limits: []report.FaultLimit{limit}}
+
+	a := ThresholdOf(tolerances)
+	if a.Clause != "your lock is safe from a client pause under 20s" || !slices.Equal(a.Warnings, []string{request.Ambiguity}) {
+		t.Errorf("it opens with %q and %q", a.Clause, a.Warnings)
+	}
+	wantLines(t, a.Facts(), "Assumes: the counter is kept")
+
+	const caveat = "Caveat: SAFE assumes that the counter is kept."
+	for name, facts := range map[string]Facts{
+		"the details": a.Figures,
+		"the studio":  MainTolerances(tolerances),
+		"--vary":      VariedThresholdOf(&report.Threshold{Effect: report.NoEffect, Before: request}).Facts(),
+		"a map":       MapFacts(&report.Map{Question: request}),
+	} {
+		if !slices.Contains(lines(facts), caveat) {
+			t.Errorf("%s has only %q", name, lines(facts))
+		}
+	}
+}

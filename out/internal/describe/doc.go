@@ -1,0 +1,13 @@
+// Package describe puts results into words, so that all formats make the same statements. It does no
+// layout and no escaping.
+//
+// Each kind of result has one value, which the formats only lay out:
+//
+//	check      [AnswerOf], and below that [DetailsOf]; [HeadlineOf] if there is room for one line
+//	threshold  [ThresholdOf], or with --vary [VariedThresholdOf]
+//	explain    [ExplanationOf]
+//	map        [MapFacts]
+//	compare    [TableOf]
+//
+// The other exported functions word single steps, states and commands, for pictures and CI reports.
+package describe

@@ -1,0 +1,159 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+)
+
+// A Threshold is the answer of the command threshold, and its details.
+type Threshold struct {
+	Verdict      string // THRESHOLD or INCOMPLETE
+	IsIncomplete bool
+	Clause       string   // follows the verdict
+	Warnings     []string // about that clause
+	Parts        []Part
+
+	// The details. Figures repeats the facts of the answer, under the labels that scripts know.
+	Model     string
+	Sentences []string
+	Figures   Facts
+}
+
+// A Part is a paragraph of an answer. Its fields are laid out in this order, and any may be empty.
+type Part struct {
+	Lists     []List
+	Sentences []string
+	Facts     Facts
+}
+
+// Facts returns those of all parts.
+func (t *Threshold) Facts() (all Facts) {
+	for _, part := range t.Parts {
+		all = append(all, part.Facts...)
+	}
+	return all
+}
+
+func newThreshold(clause string, limit *checker.Limit, model report.Model) *Threshold {
+	t := &Threshold{Verdict: "THRESHOLD", Clause: clause, Model: ModelName(model)}
+	if limit != nil {
+		t.Verdict = "INCOMPLETE"
+		t.IsIncomplete = true
+		t.Warnings = []string{prose.Sentence(report.LimitText(limit))}
+	}
+	return t
+}
+
+// ThresholdOf says what a lock survives, and which settings it needs.
+func ThresholdOf(all *report.Tolerances) *Threshold {
+	t, unsafeDrift := splitDrift(all)
+	a := newThreshold(tolerancesClause(t), t.Limit, t.Request.Model)
+	a.Warnings = slices.Concat(a.Warnings, headlineWarnings(t.Request), nonEmpty(tolerancesExcept(t)))
+
+	lock := Part{Sentences: []string{lockText(t.Request)}}
+	if t.Unsafe {
+		lock.Facts = lock.Facts.WithCommands("See how", Command(t.Request))
+	}
+	figures := presentFigures(t, unsafeDrift)
+	recommendation := Part{Facts: recommendationFacts(t)}
+	rest := Part{Facts: append(toleranceFix(t), toleranceConditions(t)...).Merged()}
+	a.Parts = []Part{lock, figures, recommendation, rest}
+	if hasRequirements(t) { // the recommendation answers them
+		a.Parts = []Part{lock, recommendation, figures, rest}
+	}
+
+	a.Figures = append(toleranceFigures(all), recommendation.Facts...)
+	if t.Limit != nil {
+		a.Figures = a.Figures.With("INCOMPLETE", report.LimitText(t.Limit))
+	}
+	return a
+}
+
+// presentFigures says what the lock does and does not survive with its present settings.
+func presentFigures(t *report.Tolerances, unsafeDrift []string) Part {
+	unsafe := unsafeList(t)
+	unsafe.Items = append(unsafe.Items, unsafeDrift...)
+	withItems := func(lists ...List) []List { return filter(lists, func(list List) bool { return list.Items != nil }) }
+
+	r := t.Recommendation
+	foundSettings := hasRequirements(t) && r.Options != "" && !r.Conflict
+	switch {
+	case foundSettings && !r.Keep: // the effect of that change has given the present limits
+		return Part{Lists: withItems(unsafe)}
+	case t.Unsafe: // it survives nothing
+		return Part{Sentences: takeoverSentences(t)}
+	}
+	return Part{Lists: withItems(safeList(t), unsafe), Sentences: downtimeSentences(t)}
+}
+
+// VariedThresholdOf says where the verdict flips as one duration varies.
+func VariedThresholdOf(t *report.Threshold) *Threshold {
+	a := newThreshold(variedClause(t), t.Limit, t.Model)
+	a.Sentences = []string{lastAndFirst(t)}
+	sentences := []string{singleFaultLimit(t.Single, nil), monotony(t), Tolerance(t.Margin, nil)}
+	if t.Limit != nil { // the clause then has no figures
+		sentences = append(a.Sentences, sentences...)
+		a.Sentences = nil
+	}
+
+	facts := Facts{}.With("Varied", fmt.Sprintf("%s from %s to %s, in steps of %s: %s", t.Flag, t.From, t.To, t.Step, prose.Plural(t.Checks, "check")))
+	if flips := flipValues(t); len(flips) > 1 {
+		facts = facts.With("Flips", flips...)
+	}
+	for _, refused := range t.Refused {
+		facts = facts.With("Refused", prose.Range(refused.From, refused.To)+": "+refused.Why)
+	}
+	if r := cmp.Or(t.Before, t.Beyond); r != nil {
+		a.Warnings = append(a.Warnings, headlineWarnings(r)...)
+		facts = facts.With("Options", r.Origins...)
+		facts = facts.With("Faults", faultsText(&report.Config{Faults: r.Config.Faults}))
+		facts = facts.With("Timing", timingText(&r.Config))
+		facts = facts.With("Caveat", filter(Caveats(r), func(text string) bool { return !slices.Contains(a.Warnings, text) })...)
+		facts = facts.With("Note", r.Notes...)
+	}
+	a.Parts = []Part{{Sentences: nonEmpty(sentences...)}, {Facts: facts.Merged()}}
+	return a
+}
+
+// monotony says whether the verdict can flip at other values than those found, or returns "".
+func monotony(t *report.Threshold) string {
+	switch {
+	case t.Effect == report.NotKnown:
+		return fmt.Sprintf("The verdict is not known to be monotone in %s: every value was checked, and between two of them it may flip and flip back.", t.Flag)
+	case len(t.Stretches) > 1 && t.Effect == report.Harms:
+		return fmt.Sprintf("A larger %s is never safer, so this is the only threshold.", t.Flag)
+	case len(t.Stretches) > 1 && t.Effect == report.Helps:
+		return fmt.Sprintf("A larger %s is never less safe, so this is the only threshold.", t.Flag)
+	}
+	return ""
+}
+
+// lastAndFirst gives the values on both sides of the flip in the model's terms.
+func lastAndFirst(t *report.Threshold) string {
+	property := ""
+	if t.Beyond != nil {
+		if q := t.Beyond.Violation(); q != nil {
+			property = ", where " + q.Name + " is violated"
+		}
+	}
+	switch {
+	case t.Effect == report.NoEffect:
+		return fmt.Sprintf("%s has no effect here: no enabled rule depends on it.", t.Flag)
+	case t.LastSafe == "" && t.FirstUnsafe == "":
+		return fmt.Sprintf("%s: nothing is decided.", t.Flag)
+	case t.FirstUnsafe == "" && t.Limit == nil:
+		return fmt.Sprintf("%s: safe from %s to %s, no flip.", t.Flag, t.Stretches[0].From, t.Stretches[len(t.Stretches)-1].To)
+	case t.LastSafe == "" && t.Limit == nil:
+		return fmt.Sprintf("%s: unsafe from %s to %s, no flip%s.", t.Flag, t.Stretches[0].From, t.Stretches[len(t.Stretches)-1].To, property)
+	case t.FirstUnsafe == "":
+		return fmt.Sprintf("%s: safe at %s.", t.Flag, t.LastSafe)
+	case t.LastSafe == "":
+		return fmt.Sprintf("%s: unsafe at %s%s.", t.Flag, t.FirstUnsafe, property)
+	}
+	return fmt.Sprintf("%s: last safe %s, first unsafe %s%s.", t.Flag, t.LastSafe, t.FirstUnsafe, property)
+}
