@@ -92,7 +92,7 @@ func TestMarkdownVerdicts(t *testing.T) {
 		t.Error(text)
 	}
 	r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: "states", Value: "5", Depth: 3}}
-	if text := markdownOf(t, r); !strings.HasPrefix(text, "### INCOMPLETE: no violation so far, but the check could not finish\n\n**m**\n\nThe limit on states was reached (5). What is claimed: no violation within 3 steps of the start;") {
+	if text := markdownOf(t, r); !strings.HasPrefix(text, "### INCOMPLETE: no violation so far, but the check could not finish\n\nThe limit on states was reached (5).\n\nWhat is claimed: no violation within 3 steps of the start;") {
 		t.Error(text)
 	}
 }

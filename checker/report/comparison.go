@@ -66,6 +66,8 @@ type Compared struct {
 	// ThirdClient is the same check with three clients, if a short search has found that it loses data,
 	// or was cut short. Otherwise it is nil.
 	ThirdClient *Report
+	// TriesThirdClient says that there was such a search.
+	TriesThirdClient bool
 
 	// Diagnosis traces a failure to the settings in config files. It may be nil.
 	Diagnosis *Diagnosis

@@ -18,3 +18,6 @@ func (p *Plan) LossWithThirdClient(ctx context.Context) (*report.Report, error) 
 	defer cancel()
 	return exposure.LossWithThirdClient(ctx, p.subject())
 }
+
+// TriesThirdClient reports whether [Plan.LossWithThirdClient] has anything to search.
+func (p *Plan) TriesThirdClient() bool { return exposure.TriesThirdClient(p.subject()) }

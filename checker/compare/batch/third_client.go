@@ -19,6 +19,7 @@ func (b *Batch) tryThirdClient(ctx context.Context, j *job, p *verify.Plan) (err
 	if b.isSibling || settled || !b.mayPassAsSafe(j) {
 		return nil
 	}
+	j.triesThirdClient = p.TriesThirdClient()
 	key := "no loss with a third client " + p.Key() + request.Key(&p.Request, request.Resolved) // the plan's key omits whether --clients is given
 	if b.opt.Cache.has(key) {
 		return nil

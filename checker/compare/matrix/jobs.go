@@ -108,16 +108,24 @@ func (t *Table) tryLongJobs(ctx context.Context, b *batch.Batch) error {
 			}
 			check := c.request
 			check.Request.Params = maps.Clone(check.Request.Params)
-			check.Request.Params[r.column.workFlag()] = "2*" + r.column.FlagOf("lease")
+			check.Request.Params[r.column.workFlag()] = r.column.longJobTime()
 			check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
 			searches.add(check, func(long *report.Compared) {
-				if long.Verdict() != words.Safe { // also if it is undecided
+				if long.Verdict() == words.Unsafe {
 					r.NeedsShortJob = true
 				}
 			})
 		}
 	}
 	return searches.run(ctx, b)
+}
+
+// longJobTime returns a duration that outlasts the column's lease, if it has one.
+func (c *column) longJobTime() string {
+	if lease := c.FlagOf("lease"); lease != "" {
+		return "2*" + lease
+	}
+	return "24h"
 }
 
 func (c *column) hasGivenJobTime() bool {

@@ -61,6 +61,7 @@ func TestOnlyASafeThatNeedsTheDefaultJobIsMarked(t *testing.T) {
 		{"ttl", "zkqueue", "25s", params{"ttl": "30s", "job-time": "0s"}, false}, // likewise
 		{"ttl", "zkqueue", "5s", params{"ttl": "30s"}, false},                    // both are SAFE
 		{"ttl-fencing", "ttl", "45s", params{"ttl": "30s"}, false},               // fencing withstands any job
+		{"pg-advisory", "ttl", "45s", params{"ttl": "30s"}, false},               // so does a lock without a lease
 	} {
 		table := decide(t, Request{Protocols: []string{c.first, c.second}, Request: verify.Request{Pause: c.pause, Params: c.params}})
 		if err := table.tryLongJobs(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {

@@ -149,7 +149,7 @@ func New(req Request) (*Table, error) {
 	} else if len(t.Rows) == 0 {
 		return nil, omitted
 	}
-	if req.Faults == "" && request.HasSizedFault(&req.Request) {
+	if req.Faults == "" && request.HasSizedFault(&req.Request) && len(t.Suite.Checks) > 0 {
 		t.recordDroppedFaults()
 	}
 	if !t.Selected && slices.ContainsFunc(t.Suite.Checks, func(c suite.Check) bool { return c.Subsets > 0 }) {
@@ -157,7 +157,7 @@ func New(req Request) (*Table, error) {
 	}
 	if len(t.reduced) > 0 {
 		t.noteSetting(fmt.Sprintf("%d nodes: %s. --full uses the default number", smallCluster, strings.Join(t.reduced, ", ")),
-			report.TableSetting{Text: fmt.Sprintf("%d nodes for %s (--full uses more)", smallCluster, phrase.And(t.reduced)), Partly: true})
+			report.TableSetting{Text: fmt.Sprintf("--nodes %d for %s (--full uses more)", smallCluster, phrase.And(t.reduced)), Partly: true})
 	}
 	return t, nil
 }

@@ -95,7 +95,7 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	text += " Run it with:\nlockcheck " + job.Command() + "\n"
 	text += "\n" + scaffold.Watched(names, o.ConfigFiles) + "\n"
 	if compare.table != nil {
-		text += scaffold.SearchedClients(compare.table, compare.matrix.Params["clients"] != "")
+		text += scaffold.SearchedClients(compare.table)
 	}
 	if compare.matrix.Expect == "" && compare.table != nil {
 		text += scaffold.AcceptedDataLoss(compare.table)

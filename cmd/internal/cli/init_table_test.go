@@ -17,7 +17,8 @@ func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
 		says    string
 		gate    cli.Exit
 	}{
-		{"ttl,zkqueue --fencing --faults none", true, "also tries a third client", cli.ExitOK},
+		{"ttl,zkqueue --fencing --faults none", true, "also tries a third for zkqueue.", cli.ExitOK},
+		{"ttl,redis --fencing --faults none", true, "misses a race that needs more", cli.ExitOK}, // they have no queue
 		{"zkqueue-no-recheck,ttl --faults crash", true, "the gate fails today", cli.ExitUnsafe}, // only three clients lose data
 		{"ttl,zkqueue --faults pause", false, "The gate searches 2 clients", cli.ExitOK},
 		{"ttl,zkqueue --faults none --property recoverable", false, "The gate searches 2 clients", cli.ExitOK},

@@ -22,7 +22,7 @@ type shownTable struct {
 var (
 	shownFlag   = regexp.MustCompile(`--([a-z-]+)(?: ('[^']*'|(?:[^ ,;()-][^ ;()]*)?[^ ,;()-]))?`)
 	forColumns  = regexp.MustCompile(` (except )?for (.*)`)
-	shownNumber = regexp.MustCompile(`(\d+) (clients|nodes)`)
+	shownNumber = regexp.MustCompile(`(\d+) (clients)`)
 )
 
 // flagsIn returns the flags that some clauses show for a column, in a row with these faults.

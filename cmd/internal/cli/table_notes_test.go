@@ -237,7 +237,7 @@ func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {
 	} {
 		headline, _, _ := strings.Cut(clitest.Run(t, strings.Fields("compare "+args)...).Out, "\n\n")
 		refuses := strings.HasPrefix(headline, refusal) && strings.Contains(headline, "--job-time")
-		if refuses != want || refuses && strings.Contains(headline, "is SAFE") {
+		if refuses != want || refuses && strings.Contains(headline, "In these checks") {
 			t.Errorf("%s: %s", args, headline)
 		}
 	}

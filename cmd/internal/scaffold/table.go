@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/out"
 )
 
 // TableJob returns the job that compares a table with its baseline, in the current folder.
@@ -34,15 +35,10 @@ func TableJob(protocols, flags []string, baseline string) (Job, error) {
 	return Job{root: root, dir: dir, input: "protocols", subject: strings.Join(protocols, ","), args: args}, nil
 }
 
-// SearchedClients says how many clients a gate searches. Only one that rules out lost data tries a third
-// client, and only if the user gave no number.
-func SearchedClients(table *report.Matrix, givesClients bool) string {
-	forbidsLoss := table.Gate != nil && (table.Gate.Expect == report.NoDataLoss || table.Gate.Expect == words.Safe)
-	if forbidsLoss && !givesClients {
-		return "With --expect, the gate also tries a third client on your models and on queues.\n"
-	}
-
+// SearchedClients says how many clients a gate searches, and for which locks it tries a third.
+func SearchedClients(table *report.Matrix) string {
 	var counts []int
+	var withThird []string
 	for _, row := range table.Rows {
 		for _, cell := range row.Cells {
 			if cell.Check == nil || cell.Check.Report == nil {
@@ -51,6 +47,9 @@ func SearchedClients(table *report.Matrix, givesClients bool) string {
 			if r := cell.Check.Report; r.Clients > 0 && r.Result.Proof == nil {
 				counts = append(counts, r.Clients)
 			}
+			if cell.Check.TriesThirdClient {
+				withThird = append(withThird, phrase.Quote(row.Name()))
+			}
 		}
 	}
 	if counts == nil {
@@ -58,14 +57,19 @@ func SearchedClients(table *report.Matrix, givesClients bool) string {
 	}
 
 	fewest := slices.Min(counts)
-	searched := strconv.Itoa(fewest) + " clients"
+	text := "The gate searches " + strconv.Itoa(fewest) + " clients"
 	if fewest == 1 {
-		searched = "1 client"
+		text = "The gate searches 1 client"
 	}
 	if slices.Max(counts) > fewest {
-		searched += " for some locks"
+		text += " for some locks"
 	}
-	return "The gate searches " + searched + ", so it misses a race that needs more.\n"
+	if withThird == nil {
+		text += ", so it misses a race that needs more."
+	} else {
+		text += ". With --expect, a short search also tries a third for " + phrase.And(slices.Compact(withThird)) + "."
+	}
+	return strings.Join(out.Wrap(text, 80), "\n") + "\n"
 }
 
 // AcceptedDataLoss warns of each user's model that already loses data. Such a cell cannot

@@ -79,7 +79,7 @@ func TestJobOfZeroSecondsOutranksNothing(t *testing.T) {
 	short := lock("a", "sss")
 	short.NeedsShortJob = true
 	got := tableHeadline(&report.Matrix{Selected: true, Rows: []report.MatrixRow{short, lock("b", "UsU")}})
-	if !strings.Contains(got, "the SAFE of a assumes a job of 0s. Add --job-time") {
+	if !strings.Contains(got, "a is SAFE with the default job of 0s, but not with a long one. Add --job-time") {
 		t.Errorf("got %s", got)
 	}
 }

@@ -101,14 +101,14 @@ func checkedPhrase(m *report.Matrix) string {
 	return "with " + strings.Join(clauses, ", and with ")
 }
 
-// exemptions gives the reason for each n/a.
+// exemptions gives the reason for each n/a that has no note.
 func exemptions(m *report.Matrix) (sentences []string) {
 	type reason struct{ faults, why string }
 	var reasons []reason
 	names := map[reason][]string{}
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
-			if c.Qualifier.Mark != report.NotApplicable || isDeclaredExemption(&row, &c) { // which has a note
+			if c.Qualifier.Mark != report.NotApplicable || m.Selected && notesOf(&row, &c) != nil {
 				continue
 			}
 			r := reason{c.Faults, c.Qualifier.Why}

@@ -42,7 +42,7 @@ func Write(w io.Writer, c *report.Comparison) error {
 	var differing []finding.Finding
 	library := map[string]artifact{LibraryBase: {Description: new(text("the lockcheck repository, whose specs are built into the program"))}}
 	for _, warning := range finding.TableWarnings(c.Matrix) {
-		notes = append(notes, notification{"warning", text(warning), []location{checkLocation(c, &c.Checks[0])}})
+		notes = append(notes, notification{"warning", text(warning), []location{}})
 	}
 	for i := range c.Checks {
 		k := &c.Checks[i]

@@ -1,6 +1,11 @@
 package sarif
 
-import "testing"
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report"
+)
 
 func TestEscapes(t *testing.T) {
 	for _, tt := range []struct{ text, want string }{
@@ -15,5 +20,13 @@ func TestEscapes(t *testing.T) {
 	}
 	if got := uri("a dir/ü:1%.yaml"); got != "a%20dir/%C3%BC%3A1%25.yaml" {
 		t.Error(got)
+	}
+}
+
+func TestWarningOfATableNeedsNoCheck(t *testing.T) {
+	c := &report.Comparison{Matrix: &report.Matrix{SizeFlags: []string{"--pause"}, DroppedFaults: []string{"crash"}}}
+	var b strings.Builder
+	if err := Write(&b, c); err != nil || !strings.Contains(b.String(), "were not checked: crash") {
+		t.Errorf("%v: %s", err, &b)
 	}
 }

@@ -103,7 +103,7 @@ func TestWorkIsNotCalledInstantIfAnotherDurationBoundsTheJob(t *testing.T) {
 		"--! duration DRIFT", "--! duration HOLD 1s \"the job\" role work\n--! duration DRIFT",
 		"WORK + MAX_PAUSE", "WORK + HOLD + MAX_PAUSE")
 	r := advicetest.Must(plan(m, "pause=1s ttl=5s drift=1% hold=2s").Check(t.Context()))
-	advicetest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "--work 0s")
+	advicetest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "the client's other steps take no time (--work)")
 }
 
 func TestSelectedPropertiesStateTheirAssumption(t *testing.T) {

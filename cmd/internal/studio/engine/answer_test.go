@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker"
-	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 

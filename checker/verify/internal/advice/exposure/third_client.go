@@ -17,15 +17,12 @@ import (
 // LossWithThirdClient implements the method of that name in package verify. It is the search of
 // [WithExtraClient] without what lost data does not depend on, so it gets at least as far.
 func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Report, error) {
-	flag := check.FlagOf("clients")
-	twoByDefault := check.Settings.Params[flag] == "2" && !check.Given(flag) && check.Variant[flag] == ""
-	aboutData := slices.DeleteFunc(slices.Clone(check.Properties), func(name string) bool { return !words.LosesData(name) })
-	if !twoByDefault || len(aboutData) == 0 || !MayNeedExtraClient(check) {
+	if !TriesThirdClient(check) {
 		return nil, nil
 	}
 
-	size := params{flag: "3"}
-	three := subject.Change{Task: phrase.Flags(size), Params: size, Properties: aboutData, Safety: true, Advisory: true}
+	size := params{check.FlagOf("clients"): "3"}
+	three := subject.Change{Task: phrase.Flags(size), Params: size, Properties: propertiesAboutData(check), Safety: true, Advisory: true}
 	three.OnlyHarms = !check.Asked.Timed && check.Library // a user's timers may allow runs that its untimed form lacks
 	s := &lossSearch{check: check}
 	loss := s.find(ctx, three)
@@ -33,6 +30,17 @@ func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Repo
 		return check.Report(&checker.Result{Verdict: checker.Incomplete, Limit: s.cutBy}), s.err
 	}
 	return loss, s.err
+}
+
+// TriesThirdClient implements the method of that name in package verify.
+func TriesThirdClient(check subject.Check) bool {
+	flag := check.FlagOf("clients")
+	twoByDefault := check.Settings.Params[flag] == "2" && !check.Given(flag) && check.Variant[flag] == ""
+	return twoByDefault && len(propertiesAboutData(check)) > 0 && MayNeedExtraClient(check)
+}
+
+func propertiesAboutData(check subject.Check) []string {
+	return slices.DeleteFunc(slices.Clone(check.Properties), func(name string) bool { return !words.LosesData(name) })
 }
 
 // A lossSearch looks for lost data in variations of a check.
