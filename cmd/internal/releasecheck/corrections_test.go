@@ -3,36 +3,48 @@ package releasecheck
 import (
 	"cmp"
 	"go/version"
+	"os"
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
 
-// A correction is a row of the upgrade notes: | `LOCK --renew DURATION` | SAFE | UNSAFE |. It stands for
-// every request with those flags. A word in capitals matches any value, and a name may be a pattern.
+const correctionsFile = "testdata/corrections.txt"
+
+// A correction is a row of correctionsFile, which describes the format.
 type correction struct {
 	pattern  request
-	was, now string
+	was, now []string // exit statuses
 }
 
 type corrections []correction
 
-var correctionRow = regexp.MustCompile("(?m)^\\| `([^` ]+)( --[^`]+)?` \\|([^|]+)\\|([^|]+)\\|")
-
-// readCorrections returns the rows for a release and all later ones, which the page lists first.
-func readCorrections(page, release string) (all corrections) {
-	for _, section := range strings.Split(page, "\n## Upgrading from ")[1:] {
-		from, _, _ := strings.Cut(section, "\n")
-		if version.Compare("go"+from, "go"+release) < 0 {
-			break
+// readCorrections returns the rows for a release and all later ones.
+func readCorrections(t *testing.T, text, release string) (all corrections) {
+	t.Helper()
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(line, "#") {
+			continue
 		}
-		for _, row := range correctionRow.FindAllStringSubmatch(section, -1) {
-			all = append(all, correction{parseRequest(row[1] + row[2]), row[3], row[4]})
+		cells := strings.Split(strings.TrimSpace(line), " | ")
+		if len(cells) != 4 || !version.IsValid("go"+cells[0]) {
+			t.Fatalf("%s: invalid row: %s", correctionsFile, line)
+		}
+		if version.Compare("go"+cells[0], "go"+release) >= 0 {
+			all = append(all, correction{parseRequest(cells[1]), strings.Split(cells[2], ","), strings.Split(cells[3], ",")})
 		}
 	}
 	return all
+}
+
+func storedCorrections(t *testing.T, release string) corrections {
+	t.Helper()
+	text, err := os.ReadFile(correctionsFile)
+	noError(t, err)
+	return readCorrections(t, string(text), release)
 }
 
 func parseRequest(text string) request {
@@ -56,27 +68,19 @@ func (c correction) concerns(r request) bool {
 	return matches(c.pattern.lock, r.lock) && !slices.ContainsFunc(c.pattern.settings, differs)
 }
 
-// statusWords find an exit status in a cell of the notes.
-var statusWords = map[int]*regexp.Regexp{
-	0: regexp.MustCompile(`\b(SAFE|passes)\b`),
-	1: regexp.MustCompile(`\b(UNSAFE|fails)\b`),
-	3: regexp.MustCompile(`\bexit 3\b`),
-}
-
-// allow reports whether the notes announce a change of exit status. No note excuses an error.
+// allow reports whether a change of exit status is intended. No row excuses an error.
 func (all corrections) allow(r request, was, now int) bool {
-	if statusWords[was] == nil || statusWords[now] == nil {
-		return false
-	}
-	return slices.ContainsFunc(all, func(c correction) bool {
-		return c.concerns(r) && statusWords[was].MatchString(c.was) && statusWords[now].MatchString(c.now)
+	isVerdict := func(status int) bool { return status == passes || status == fails || status == undecided }
+	return isVerdict(was) && isVerdict(now) && slices.ContainsFunc(all, func(c correction) bool {
+		return c.concerns(r) && slices.Contains(c.was, strconv.Itoa(was)) && slices.Contains(c.now, strconv.Itoa(now))
 	})
 }
 
-func TestNotesAllowOnlyWhatTheyList(t *testing.T) {
-	notes := readCorrections("\n## Upgrading from 0.10.0\n| `LOCK --renew DURATION` | SAFE | UNSAFE |\n"+
-		"\n## Upgrading from 0.9.0\n| `zk* --fencing --clients 3` | UNSAFE | SAFE, mostly |\n"+
-		"\n## Upgrading from 0.8.0\n| `etcd --fencing` | SAFE | UNSAFE |\n", "0.9.0")
+func TestCorrectionsAllowOnlyWhatTheyList(t *testing.T) {
+	if storedCorrections(t, "0.1.0") == nil {
+		t.Errorf("%s has no rows", correctionsFile)
+	}
+	notes := readCorrections(t, "0.10.0 | LOCK --renew DURATION | 0 | 1,2\n0.9.0 | zk* --fencing --clients 3 | 1 | 0\n0.8.0 | etcd --fencing | 0 | 1\n", "0.9.0")
 	for _, c := range []struct {
 		request  string
 		was, now int

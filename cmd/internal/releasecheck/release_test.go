@@ -30,7 +30,7 @@ var (
 const releasedLimit, todaysLimit = " --max-states 30000", " --max-states 300000"
 
 // The exit statuses.
-const passes, fails, invalid = 0, 1, 2
+const passes, fails, invalid, undecided = 0, 1, 2, 3
 
 func TestAgreesWithRelease(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
@@ -49,7 +49,7 @@ func TestAgreesWithRelease(t *testing.T) {
 		releases--
 		t.Run(release, func(t *testing.T) {
 			c := &comparison{today: today, library: library, released: build(t, checkOut(t, release))}
-			c.notes = readCorrections(referencePage(t, "upgrading.md"), release)
+			c.notes = storedCorrections(t, release)
 			t.Cleanup(func() { c.requireEveryKind(t) })
 			t.Run("keys", c.compareWrittenKeys)
 			for i, r := range coreRequests() {
@@ -206,7 +206,7 @@ func (x trial) expect(kind, args string, was int, allowed func(now int) bool) {
 
 	now, output := x.today.run(x.t, x.dir, args)
 	if now != was && !allowed(now) {
-		x.t.Errorf("%s: the exit status was %d and is %d. If that is a correction, list it in docs/reference/upgrading.md.\n%s", args, was, now, output)
+		x.t.Errorf("%s: the exit status was %d and is %d. If that is a correction, list it in %s.\n%s", args, was, now, correctionsFile, output)
 	}
 }
 
@@ -245,7 +245,7 @@ func (x trial) compareSuite(model string, r request) {
 	x.expect("suite", suite, x.old(suite+" --update-baseline"), x.announced(r.with("expect", "safe")))
 }
 
-// announced allows any outcome but an error if the notes correct the request, since a baseline fails on a change in either direction.
+// announced allows any outcome but an error if a correction concerns the request, since a baseline fails on a change in either direction.
 func (x trial) announced(r request) func(int) bool {
 	return func(now int) bool {
 		return now <= fails && slices.ContainsFunc(x.notes, func(c correction) bool { return c.concerns(r) })

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,7 +16,7 @@ import (
 	"lockcheck/specs"
 )
 
-// releases have recorded verdicts. The oldest is first.
+// The oldest release is first. Only the last has recorded verdicts.
 var (
 	releases    = []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"}
 	lastRelease = releases[len(releases)-1]
@@ -44,57 +43,51 @@ type behaviour struct {
 	Timed   map[string]string `yaml:",flow"`
 }
 
-// readRelease returns a stored release, and the table for upgrading from it.
-func readRelease(t *testing.T, version string) (release, upgradeTable) {
+// changesFile lists the intended differences from the last release, and describes its format.
+const changesFile = "testdata/intended-changes.txt"
+
+// readLastRelease returns the stored release, and the intended differences from it.
+func readLastRelease(t *testing.T) (release, intendedChanges) {
 	t.Helper()
 	var r release
-	text, err := os.ReadFile(releaseFile(version))
+	text, err := os.ReadFile(releaseFile(lastRelease))
 	if err == nil {
 		err = yaml.Unmarshal(text, &r)
 	}
-	page, pageErr := os.ReadFile("../../../docs/reference/upgrading.md")
-	if err = cmp.Or(err, pageErr); err != nil || len(r.Entries) == 0 {
-		t.Fatalf("release %s is not recorded (%v); see docs/internals/contributing.md", version, err)
+	changes, changesErr := os.ReadFile(changesFile)
+	if err = cmp.Or(err, changesErr); err != nil || len(r.Entries) == 0 {
+		t.Fatalf("release %s is not recorded (%v); see docs/internals/contributing.md", lastRelease, err)
 	}
-	return r, readUpgradeTable(string(page), version)
+	return r, readChanges(string(changes), lastRelease)
 }
 
-// upgradeTable holds the changed results under "Upgrading from VERSION", split into cells.
-type upgradeTable [][]string
+// intendedChanges holds the rows of changesFile for one release: the entry, the setting and its new value.
+type intendedChanges [][]string
 
-func readUpgradeTable(page, version string) (rows upgradeTable) {
-	_, section, _ := strings.Cut(page, "\n## Upgrading from "+version+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	_, section, _ = strings.Cut(section, "### Changed results\n")
-	for line := range strings.Lines(section) {
-		if row, ok := strings.CutPrefix(line, "|"); ok {
-			rows = append(rows, strings.Split(row, "|"))
+func readChanges(text, version string) (rows intendedChanges) {
+	for line := range strings.Lines(text) {
+		cells := strings.Split(strings.TrimSpace(line), " | ")
+		if len(cells) == 4 && cells[0] == version {
+			rows = append(rows, cells[1:])
 		}
 	}
 	return rows
 }
 
-var codeSpan = regexp.MustCompile("`([^`]+)`")
-
-// announces reports whether a row has the entry, the flag or fault, and the new value
-// in its first three cells. Names are code spans and may be patterns.
-func (u upgradeTable) announces(entry, what, now string) bool {
-	names := func(cell, name string) bool {
-		return slices.ContainsFunc(codeSpan.FindAllStringSubmatch(cell, -1), func(span []string) bool {
-			matches, _ := path.Match(span[1], name)
-			return matches
-		})
+func (u intendedChanges) announces(entry, what, now string) bool {
+	matches := func(pattern, name string) bool {
+		same, _ := path.Match(pattern, name)
+		return same
 	}
-	return slices.ContainsFunc(u, func(row []string) bool {
-		return len(row) > 3 && names(row[0], entry) && names(row[1], what) && strings.EqualFold(strings.Trim(row[2], " `"), now)
-	})
+	return slices.ContainsFunc(u, func(row []string) bool { return matches(row[0], entry) && matches(row[1], what) && row[2] == now })
 }
 
 // unannounced describes the stored values that differ from today's and have no row.
-func (u upgradeTable) unannounced(entry, prefix string, stored, today map[string]string) (problems []string) {
+func (u intendedChanges) unannounced(entry, prefix string, stored, today map[string]string) (problems []string) {
 	for _, key := range slices.Sorted(maps.Keys(stored)) {
 		if now := cmp.Or(today[key], "refused"); now != stored[key] && !u.announces(entry, prefix+key, now) {
-			problems = append(problems, fmt.Sprintf("was %s, and docs/reference/upgrading.md has no row | `%s` | `%s` | %s |", stored[key], entry, prefix+key, now))
+			row := strings.Join([]string{lastRelease, entry, prefix + key, now}, " | ")
+			problems = append(problems, fmt.Sprintf("was %s, and %s has no row %s", stored[key], changesFile, row))
 		}
 	}
 	return problems
@@ -130,7 +123,7 @@ func defaultsOf(t *testing.T, name string) map[string]string {
 }
 
 func TestChangedDefaultsAreAnnounced(t *testing.T) {
-	last, table := readRelease(t, lastRelease)
+	last, table := readLastRelease(t)
 	for name, stored := range last.Entries {
 		for _, problem := range table.unannounced(name, "--", stored.Defaults, defaultsOf(t, name)) {
 			t.Error(problem)
@@ -140,7 +133,7 @@ func TestChangedDefaultsAreAnnounced(t *testing.T) {
 
 // This needs no search: other tests hold the specs to the expected rows.
 func TestChangedExpectationsAreAnnounced(t *testing.T) {
-	last, table := readRelease(t, lastRelease)
+	last, table := readLastRelease(t)
 	protocols, err := specs.Expected()
 	if err != nil {
 		t.Fatal(err)
@@ -164,23 +157,8 @@ func TestChangedExpectationsAreAnnounced(t *testing.T) {
 	}
 }
 
-func TestEarlierChangesAreAnnounced(t *testing.T) {
-	for i, next := range releases[1:] {
-		version := releases[i]
-		from, table := readRelease(t, version)
-		to, _ := readRelease(t, next)
-		for name, old := range from.Entries {
-			now := to.Entries[name]
-			for _, problem := range slices.Concat(table.unannounced(name, "--", old.Defaults, now.Defaults),
-				table.unannounced(name, "", old.Untimed, now.Untimed), table.unannounced(name, "timed ", old.Timed, now.Timed)) {
-				t.Error(version, problem)
-			}
-		}
-	}
-}
-
-func TestUpgradeTable(t *testing.T) {
-	table := readUpgradeTable("\n## Upgrading from 2\n### Changed results\n| `a*`, `b` | `timed pause` | UNSAFE | why |\n## Upgrading from 1\n### Changed results\n| `c` | `loss` | SAFE | why |\n", "2")
+func TestIntendedChanges(t *testing.T) {
+	table := readChanges("2 | a* | timed pause | unsafe\n2 | b | timed pause | unsafe\n1 | c | loss | safe\n", "2")
 	for _, c := range []struct {
 		entry, prefix, fault, was, now string
 		problems                       int

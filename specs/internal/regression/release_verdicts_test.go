@@ -54,7 +54,7 @@ func TestChangedVerdictsAreAnnounced(t *testing.T) {
 		record(t)
 		return
 	}
-	last, table := readRelease(t, lastRelease)
+	last, table := readLastRelease(t)
 	for name, stored := range last.Entries {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
