@@ -19,7 +19,7 @@ func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
 	}{
 		{"ttl,zkqueue --fencing --faults none", true, "also tries a third for zkqueue.", cli.ExitOK},
 		{"ttl,redis --fencing --faults none", true, "misses a race that needs more", cli.ExitOK}, // they have no queue
-		{"zkqueue-no-recheck,ttl --faults crash", true, "the gate fails today", cli.ExitUnsafe}, // only three clients lose data
+		{"zkqueue-no-recheck,ttl --faults crash", true, "the gate fails today", cli.ExitUnsafe},  // only three clients lose data
 		{"ttl,zkqueue --faults pause", false, "The gate searches 2 clients", cli.ExitOK},
 		{"ttl,zkqueue --faults none --property recoverable", false, "The gate searches 2 clients", cli.ExitOK},
 		{"ttl,zkqueue --faults pause --expect unsafe", false, "The gate searches 2 clients", cli.ExitOK},
