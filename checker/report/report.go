@@ -288,6 +288,8 @@ type Config struct {
 	// Fencing is the parameter that --fencing has set, or would set. It is zero if the request or
 	// the lock chooses its guard in another way.
 	Fencing ChangedSetting
+	// Adjustments are clauses that say where the product uses other values than the Durations.
+	Adjustments []string
 }
 
 // ChangedSettings are the settings that a request changed.
@@ -309,7 +311,15 @@ type Duration struct {
 	Short       string // "about 13.333s" then
 	Default     bool   // the user did not set it
 	Idle        bool   // no enabled rule depends on it
+	Unused      bool   // no rule that can fire with these parameters does
+	Role        string // LeaseRole, RenewalRole or empty
 }
+
+// The roles of a [Duration].
+const (
+	LeaseRole   = "lease"
+	RenewalRole = "renewal" // the interval between renewals
+)
 
 // Fault is an enabled fault kind.
 type Fault struct {

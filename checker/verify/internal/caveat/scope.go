@@ -163,6 +163,7 @@ func config(p *subject.Config) report.Config {
 	case p.Asked.Timed:
 		c.Timing = "bounded"
 		c.Durations = durations(p)
+		c.Adjustments = p.Settings.DurationNotes(p.Model)
 	case asksIfTimed(p.Model):
 		c.Timing = "any"
 	}
@@ -209,6 +210,7 @@ func asksIfTimed(m *syntax.Model) bool {
 // durations returns the durations of a timed check, as a report lists them.
 func durations(p *subject.Config) (all []report.Duration) {
 	directions := p.Settings.Directions(p.Model)
+	used := relevance.UsedDurations(p)
 	for i, d := range p.Settings.Durations {
 		all = append(all, report.Duration{
 			Flag:    d.Flag,
@@ -217,9 +219,21 @@ func durations(p *subject.Config) (all []report.Duration) {
 			Short:   report.Approximate(d),
 			Default: !p.Given(d.Flag),
 			Idle:    directions[i] == murphi.NoEffect,
+			Unused:  !slices.ContainsFunc(used, func(u murphi.DurationSetting) bool { return u.Flag == d.Flag }),
+			Role:    durationRole(p, d.Flag),
 		})
 	}
 	return all
+}
+
+func durationRole(p *subject.Config, flag string) string {
+	switch {
+	case flag == p.FlagOf("lease"):
+		return report.LeaseRole
+	case slices.Contains(renewalFlags, flag):
+		return report.RenewalRole
+	}
+	return ""
 }
 
 // modelAssumptions returns the assumptions that the model declares. In a timed check, those about
