@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker"
 )
@@ -17,15 +18,28 @@ func (s *Scene) Explained(step *Step) string {
 	return s.Caption(step) + s.fallingToken(step)
 }
 
-// comparison says why storage rejects a write, or why a token lets a stale write pass.
+var punctuation = strings.NewReplacer(",", " ", ";", " ", ":", " ", ")", " ")
+
+// comparison says why storage rejects a write, or why a token lets a stale write pass. It does not
+// repeat a token that the step's sentence has.
 func (s *Scene) comparison(step *Step) string {
 	for _, w := range s.writes() {
+		if w.Step != step.Index || w.Token == "" {
+			continue
+		}
+		token, reason := "token "+w.Token+" ", w.Reason
+		namesToken := strings.Contains(punctuation.Replace(Sentence(step.Step))+" ", token)
+		if predicate, ok := strings.CutPrefix(reason, token); ok && namesToken {
+			reason = "it " + predicate
+		}
+
 		switch {
-		case w.Step != step.Index || w.Token == "":
 		case !w.Accepted && !step.rejects: // one rule for both outcomes
-			return w.Reason + ", so it is rejected"
+			return reason + ", so it is rejected"
 		case !w.Accepted:
-			return w.Reason
+			return reason
+		case w.Stale && w.Highest != "" && namesToken:
+			return "the highest so far was " + w.Highest
 		case w.Stale && w.Highest != "":
 			return fmt.Sprintf("it has token %s, and the highest so far was %s", w.Token, w.Highest)
 		}
