@@ -72,7 +72,8 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 	if len(edges) > 0 {
 		legend = append(legend, sequence.Meaning{Stroke: sequence.OtherStroke, Text: "other steps (dashed: every alternative is a fault)"})
 	}
-	entitle(p.g, title, slices.Concat(notes, omissions(r, f.Bounded), []string{foldSubjects[f.By]}), legend, nil)
+	notes = slices.Concat(notes, omissions(r, f.Bounded), []string{foldSubjects[f.By]})
+	entitle(p.g, sequence.Header{Title: title, Notes: notes}, legend, nil)
 	return write(w, p.g)
 }
 

@@ -27,8 +27,9 @@ func writeVerdict(w io.Writer, r *report.Report) error {
 }
 
 func addVerdict(g *dot.Graph, r *report.Report) {
-	title, notes := sequence.Verdict(r)
-	entitle(g, title, append(notes, describe.NoTrace(r)), nil, nil)
+	header := sequence.VerdictHeader(r, nil)
+	header.Notes = append(header.Notes, describe.NoTrace(r))
+	entitle(g, header, nil, nil)
 	g.Node("empty").Attr("style", "invis") // dot omits a cluster without nodes
 }
 

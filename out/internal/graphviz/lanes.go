@@ -56,11 +56,11 @@ func addRun(g *dot.Graph, r *report.Report, q *checker.PropertyResult, heights s
 	}
 	s := scene.Continued(r, q)
 	diagram, reduced := sequence.Outline(s, maxRows)
-	title, notes := sequence.Title(r, q, s)
+	header := sequence.RunHeader(r, q, s, nil)
 	if reduced {
-		notes = slices.Insert(notes, 1, fmt.Sprintf("The %d most important steps are shown; %s shows all.", maxRows, describe.Setting(r, "--what trace", "out.DotTrace")))
+		header.Notes = slices.Insert(header.Notes, 1, fmt.Sprintf("The %d most important steps are shown; %s shows all.", maxRows, describe.Setting(r, "--what trace", "out.DotTrace")))
 	}
-	entitle(g, title, notes, diagram.Legend, heights)
+	entitle(g, header, diagram.Legend, heights)
 	d := &grid{Diagram: diagram, g: g}
 	g.Root().Attrs("splines", "line", "outputorder", "edgesfirst", "ranksep", "0.08", "nodesep", "0.08")
 	d.addColumns()
@@ -311,20 +311,21 @@ func newGraph() *dot.Graph {
 // newPicture returns a graph below a title, notes and a legend.
 func newPicture(title string, notes []string, legend []sequence.Meaning) *dot.Graph {
 	g := newGraph()
-	entitle(g, title, notes, legend, nil)
+	entitle(g, sequence.Header{Title: title, Notes: notes}, legend, nil)
 	return g
 }
 
-// entitle puts a title, notes and a legend above a graph or a cluster.
-func entitle(g *dot.Graph, title string, notes []string, legend []sequence.Meaning, heights sequence.Heights) {
+// entitle puts a header and a legend above a graph or a cluster.
+func entitle(g *dot.Graph, header sequence.Header, legend []sequence.Meaning, heights sequence.Heights) {
 	var b strings.Builder
 	add := func(format string, lines []string) {
 		for _, l := range lines {
 			fmt.Fprintf(&b, "<TR><TD>"+format+"</TD></TR>", cmp.Or(escape(l), "&#160;"))
 		}
 	}
-	add(`<FONT POINT-SIZE="18"><B>%s</B></FONT>`, heights.Pad(sequence.TitlePart, sequence.WrapTitle(title)))
-	add(`<FONT COLOR="`+sequence.Muted+`">%s</FONT>`, heights.Pad(sequence.NotesPart, sequence.Subtitle(notes)))
+	add(`<FONT POINT-SIZE="18"><B>%s</B></FONT>`, heights.Pad(sequence.TitlePart, sequence.WrapTitle(header.Title)))
+	add("%s", heights.Pad(sequence.DurationsPart, header.DurationLines()))
+	add(`<FONT COLOR="`+sequence.Muted+`">%s</FONT>`, heights.Pad(sequence.NotesPart, sequence.Subtitle(header.Notes)))
 	if len(legend) > 0 {
 		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0"><TR>`)
 		for _, m := range legend {

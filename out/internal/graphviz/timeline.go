@@ -29,7 +29,7 @@ func addTimeAxis(g *dot.Graph, c *timeline.Chart, heights sequence.Heights) {
 		b.WriteString("</TR></TABLE></TD></TR>\n")
 	}
 	b.WriteString("</TABLE>")
-	entitle(g, c.Title, c.Notes, c.Legend, heights)
+	entitle(g, c.Header, c.Legend, heights)
 	g.Node("timeline").Attrs("shape", "plain", "fontname", sequence.Font, "fontsize", "14", "label", dot.HTML(b.String()))
 }
 

@@ -26,8 +26,8 @@ func Trace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 		return writeVerdict(w, r)
 	}
 	s := scene.New(r, q)
-	title, notes := sequence.Title(r, q, s)
-	g := newPicture(title, notes, nil)
+	g := newGraph()
+	entitle(g, sequence.RunHeader(r, q, s, nil), nil, nil)
 	g.Attr("ranksep", "0.16")
 	var rows []dot.Node
 	addRow := func(tone sequence.Tone, boxes ...sequence.Box) {
@@ -47,7 +47,7 @@ func Trace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 	times := scene.Times(q.Trace, scene.Nanoseconds)
 	for i, step := range s.Steps {
 		words := stepBox(s, i+1, traceColumns[0]-4, 5)
-		if times != nil {
+		if s.TakesTime() {
 			words.Lines = append(words.Lines, sequence.Line{Text: "at " + times[i]})
 		}
 		addRow(words.Tone, words, changes(r, q.Trace, step.Step), holders(s.Belief, i+1), alternatives(r.Branches, i))

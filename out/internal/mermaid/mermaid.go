@@ -38,6 +38,9 @@ func Diagram(r *report.Report, q *checker.PropertyResult) string {
 	} else {
 		m.scope = slices.Concat(r.CaveatList.Warnings().Texts(), sequence.Tie(r, q), sequence.Shorter(r, q))
 	}
+	if durations := describe.CheckedDurations(r, nil); durations != "" {
+		m.scope = append(m.scope, durations)
+	}
 	if start := describe.Start(r, q); start != "" {
 		m.scope = append(m.scope, start)
 	}
@@ -67,7 +70,7 @@ func (m *diagram) head(r *report.Report) string {
 	if len(m.scene.Parties) > maxWideLanes {
 		m.line(&b, "%s", narrowLanes)
 	}
-	m.line(&b, "accTitle: %s", escape(describe.Subject(r)+": "+m.scene.Title))
+	m.line(&b, "accTitle: %s", escape(describe.Subject(describe.ForTitle(r))+": "+m.scene.Title))
 	m.line(&b, "accDescr: %s", escape(m.scene.Summary()))
 	if len(m.scene.Parties) == 0 {
 		m.line(&b, "participant p0 as %s", escapeName(r.Model.Name))
@@ -170,7 +173,7 @@ func (m *diagram) message(b *strings.Builder, x scene.Message, text string) {
 // caption describes a step in the words of the other pictures.
 func (m *diagram) caption(s *scene.Step) string {
 	text := m.scene.Explained(s)
-	if s.Time != "" {
+	if m.scene.TakesTime() {
 		text = "at " + s.Time + ", " + text
 	}
 	if s.Fault != "" {

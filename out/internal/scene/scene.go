@@ -239,6 +239,11 @@ func lastSteps(t *checker.Trace, n int) (*checker.Trace, int) {
 // Timed reports whether the steps have times.
 func (s *Scene) Timed() bool { return len(s.Steps) > 0 && s.Steps[0].Time != "" }
 
+// TakesTime reports whether the steps have times, and not all of them are zero.
+func (s *Scene) TakesTime() bool {
+	return s.Timed() && s.Trace.Times[len(s.Trace.Times)-1].Sign() > 0
+}
+
 // Summary describes the trace in one sentence.
 func (s *Scene) Summary() string {
 	text := prose.Plural(s.Offset+len(s.counterexample.Steps), "step") + ", " + FaultCount(s.Trace) + "."

@@ -5,12 +5,16 @@ import "lockcheck/out/internal/sequence"
 // baseline is the distance from the middle of a line of text to its baseline.
 const baseline = 5.0
 
-// head paints the title, the notes and the legend.
+// head paints the header and the legend.
 func (d *document) head(l *layout) {
 	y := margin
 	for _, line := range l.title {
 		d.text(l.width/2, y+titleSize-2, line, "title bold middle", sequence.Ink)
 		y += titleHeight
+	}
+	for _, line := range l.durations {
+		d.text(l.width/2, y+fontSize-1, line, "plain middle", sequence.Ink)
+		y += lineHeight + 3
 	}
 	for _, line := range l.notes {
 		d.text(l.width/2, y+fontSize-1, line, "note middle", sequence.Muted)

@@ -182,7 +182,7 @@ func TestNothingOverlapsOrIsCutOff(t *testing.T) {
 	long := strings.Repeat("many words ", 13)
 	for _, nodes := range []bool{false, true} {
 		for _, loop := range []*int{nil, new(0), new(5)} {
-			for _, opt := range []svg.Options{{}, {Title: long, Notes: []string{"one", "two"}}, {Notes: []string{long}}} {
+			for _, opt := range []svg.Options{{}, {Header: sequence.Header{Title: long, Durations: long, Notes: []string{"one", "two"}}}, {Header: sequence.Header{Notes: []string{long}}}} {
 				r := conversation(nodes)
 				r.Violation().Trace.Loop = loop
 				p := lanes(t, r, opt)

@@ -1,6 +1,10 @@
 package svg
 
-import "lockcheck/out/internal/sequence"
+import (
+	"slices"
+
+	"lockcheck/out/internal/sequence"
+)
 
 // Sizes in pixels.
 const (
@@ -34,26 +38,28 @@ func sizeOf(b sequence.Box) frame {
 // layout is a diagram with coordinates.
 type layout struct {
 	*sequence.Diagram
-	title, notes []string // in lines
-	headings     []frame  // by lane; each is as wide as the lane's widest box
-	boxes        []frame  // by row
-	captions     []frame  // by row; nil with cards
-	loop         frame
-	gap          float64 // between two lanes
-	width        float64
-	height       float64
+	title, durations, notes []string // in lines
+	headings                []frame  // by lane; each is as wide as the lane's widest box
+	boxes                   []frame  // by row
+	captions                []frame  // by row; nil with cards
+	loop                    frame
+	gap                     float64 // between two lanes
+	width                   float64
+	height                  float64
 }
 
 // newLayout places a diagram. An empty title takes no room.
-func newLayout(d *sequence.Diagram, title string, notes []string, minWidth float64, heights sequence.Heights) *layout {
+func newLayout(d *sequence.Diagram, header sequence.Header, minWidth float64, heights sequence.Heights) *layout {
 	l := &layout{Diagram: d, gap: markerGap}
-	l.title, l.notes = heights.Pad(sequence.TitlePart, sequence.WrapTitle(title)), heights.Pad(sequence.NotesPart, sequence.Subtitle(notes))
+	l.title = heights.Pad(sequence.TitlePart, sequence.WrapTitle(header.Title))
+	l.durations = heights.Pad(sequence.DurationsPart, header.DurationLines())
+	l.notes = heights.Pad(sequence.NotesPart, sequence.Subtitle(header.Notes))
 	l.measure()
 	l.width = max(minWidth, l.legendWidth())
 	for _, line := range l.title {
 		l.width = max(l.width, sequence.TextWidth(line, true)*titleSize/fontSize)
 	}
-	for _, line := range l.notes {
+	for _, line := range slices.Concat(l.durations, l.notes) {
 		l.width = max(l.width, sequence.TextWidth(line, false))
 	}
 	lanes := l.placeLanes(0)
@@ -153,7 +159,7 @@ const titleHeight = titleSize + 6
 
 // legendY returns the y of the legend's top.
 func (l *layout) legendY() float64 {
-	return margin + titleHeight*float64(len(l.title)) + (lineHeight+3)*float64(len(l.notes))
+	return margin + titleHeight*float64(len(l.title)) + (lineHeight+3)*float64(len(l.durations)+len(l.notes))
 }
 
 func (l *layout) legendWidth() float64 {

@@ -35,9 +35,8 @@ type Options struct {
 	// ID is set for one of several pictures on a page. It makes the element IDs
 	// unique, and the page must include [Shared] once.
 	ID string
-	// Title and Notes stand above the picture. The default title is that of the scene.
-	Title string
-	Notes []string
+	// Header stands above the picture. The default title is that of the scene.
+	Header sequence.Header
 }
 
 // Picture draws the trace of q, or the report's own if q is nil: on a time axis if it takes
@@ -69,11 +68,10 @@ func (d *document) picture(r *report.Report, q *checker.PropertyResult, id strin
 		return d.verdictOnly(r, id)
 	}
 	if chart := timeline.Of(r, q, true); chart != nil {
-		return d.timeline(chart, id, chart.Title, chart.Notes)
+		return d.timeline(chart, id, chart.Header)
 	}
 	s := scene.Continued(r, q)
-	title, notes := sequence.Title(r, q, s)
-	return d.scene(r.Model.Name, s, Options{ID: id, Title: title, Notes: notes})
+	return d.scene(r.Model.Name, s, Options{ID: id, Header: sequence.RunHeader(r, q, s, nil)})
 }
 
 // Draw returns the lanes of a scene of the named model.
@@ -82,23 +80,25 @@ func Draw(model string, s *scene.Scene, opt Options) string {
 }
 
 func (d *document) scene(model string, s *scene.Scene, opt Options) string {
-	title := cmp.Or(opt.Title, model+": "+s.Title)
+	header := opt.Header
+	header.Title = cmp.Or(header.Title, model+": "+s.Title)
 	var l *layout
 	if opt.Embedded {
-		l = newLayout(sequence.Whole(s), "", nil, 0, nil)
+		l = newLayout(sequence.Whole(s), sequence.Header{}, 0, nil)
 		d.bands(l, s.Offset)
 	} else {
-		l = newLayout(sequence.Whole(s), title, opt.Notes, 0, d.heights)
+		l = newLayout(sequence.Whole(s), header, 0, d.heights)
 	}
 	d.head(l)
 	d.lanes(l)
-	return d.finish(opt.ID, math.Ceil(l.width), math.Ceil(l.height), title, cmp.Or(scene.Story(s.Trace), s.Title))
+	return d.finish(opt.ID, math.Ceil(l.width), math.Ceil(l.height), header.Title, cmp.Or(scene.Story(s.Trace), s.Title))
 }
 
 func (d *document) verdictOnly(r *report.Report, id string) string {
 	text := describe.NoTrace(r)
-	title, notes := sequence.Verdict(r)
-	l := newLayout(&sequence.Diagram{LoopRow: -1}, title, append(notes, text), 0, d.heights)
+	header := sequence.VerdictHeader(r, nil)
+	header.Notes = append(header.Notes, text)
+	l := newLayout(&sequence.Diagram{LoopRow: -1}, header, 0, d.heights)
 	d.head(l)
-	return d.finish(id, math.Ceil(l.width), math.Ceil(l.height), title, text)
+	return d.finish(id, math.Ceil(l.width), math.Ceil(l.height), header.Title, text)
 }

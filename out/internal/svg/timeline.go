@@ -9,10 +9,12 @@ import (
 
 // Timeline returns the picture of a chart for a page, which has its own title and notes.
 // See [Options] for id.
-func Timeline(c *timeline.Chart, id string) string { return new(document).timeline(c, id, "", nil) }
+func Timeline(c *timeline.Chart, id string) string {
+	return new(document).timeline(c, id, sequence.Header{})
+}
 
-func (d *document) timeline(c *timeline.Chart, id, title string, notes []string) string {
-	l := newLayout(&sequence.Diagram{LoopRow: -1, Legend: c.Legend}, title, notes, float64(c.Width), d.heights)
+func (d *document) timeline(c *timeline.Chart, id string, header sequence.Header) string {
+	l := newLayout(&sequence.Diagram{LoopRow: -1, Legend: c.Legend}, header, float64(c.Width), d.heights)
 	d.head(l)
 	left, top := math.Floor((l.width-float64(c.Width))/2), l.height-margin
 	d.instants(c, left, top)

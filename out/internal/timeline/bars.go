@@ -112,10 +112,15 @@ func (f *finder) ofTimer(kind Kind, lane int, track string, t report.Timer) Bar 
 
 func (b Bar) length() nanos { return b.end - b.start }
 
-// add keeps a bar if it takes time. Its last label is the length.
+// add is [finder.addLabelled] with the length as the last label.
 func (f *finder) add(b Bar, labels ...string) {
+	f.addLabelled(b, append(labels, b.length().String())...)
+}
+
+// addLabelled keeps a bar if it takes time.
+func (f *finder) addLabelled(b Bar, labels ...string) {
 	if b.Lane >= 0 && b.length() > 0 {
-		b.Labels = slices.Compact(slices.DeleteFunc(append(labels, b.length().String()), func(label string) bool { return label == "" }))
+		b.Labels = slices.Compact(slices.DeleteFunc(labels, func(label string) bool { return label == "" }))
 		f.bars = append(f.bars, b)
 	}
 }
@@ -153,6 +158,17 @@ func (f *finder) addFaults() {
 	}
 }
 
+// faultLengths returns how long the last fault of each kind lasts.
+func faultLengths(bars []Bar) map[string]time.Duration {
+	lengths := map[string]time.Duration{}
+	for _, b := range bars {
+		if b.Kind == Fault {
+			lengths[b.Track] = time.Duration(b.length())
+		}
+	}
+	return lengths
+}
+
 // timerOfFault returns the timer that ends the fault of a step, or one that could.
 func (f *finder) timerOfFault(step int) (found report.Timer, ok bool) {
 	for _, t := range f.timers {
@@ -163,6 +179,13 @@ func (f *finder) timerOfFault(step int) (found report.Timer, ok bool) {
 		}
 	}
 	return found, ok
+}
+
+const jobTrack = "job"
+
+// trackNames replaces the flags that would mean nothing to the reader of a picture.
+var trackNames = map[string]string{
+	"work": jobTrack, "max-hold": jobTrack, "job-time": jobTrack, "max-failover": "takeover", "locked": "lock-delay",
 }
 
 // addOthers adds the timers that fired after a wait, and those that must still fire.
@@ -186,11 +209,15 @@ func (f *finder) addOthers() {
 		var help, until string
 		length := b.length().String()
 		if s, ok := f.settingOf(t); ok { // the steps of a backoff, wait1 to wait12, share a row
-			b.Track = cmp.Or(strings.TrimRight(s.Flag, "0123456789"), s.Flag)
+			b.Track = cmp.Or(trackNames[s.Flag], strings.TrimRight(s.Flag, "0123456789"), s.Flag)
 			help = length + ": " + s.Help
 		}
 		if t.Fired {
 			until = length + " until " + f.Caption(&f.Steps[t.To-1])
+		}
+		if b.Track == jobTrack { // the setting is only a bound, which the header has
+			f.add(b, until, "works for "+length)
+			continue
 		}
 		if !t.Fired && help == "" { // nothing says what it waits for
 			continue

@@ -29,8 +29,7 @@ const maxMarks = 22
 // Chart is a picture in rows of cells that do not overlap. That is all that a Graphviz table
 // can show, so the SVG and the DOT look alike.
 type Chart struct {
-	Title  string
-	Notes  []string
+	sequence.Header
 	Story  string // the picture in words
 	Legend []sequence.Meaning
 	Width  int
@@ -121,10 +120,11 @@ func Of(r *report.Report, q *checker.PropertyResult, alone bool) *Chart {
 	b.Legend = sequence.Legend(s, b.strokes)
 	b.addRemark(alone)
 
-	b.Title, b.Notes = sequence.Title(r, q, s)
+	lasted := faultLengths(bars)
+	b.Header = sequence.RunHeader(r, q, s, lasted)
 	decidesVerdict := r.Violation() != nil && r.Violation().Name == q.Name
 	if decidesVerdict && s.Outcome == scene.Violation && describe.Cause(r, q) != "" {
-		b.Title, b.Notes = sequence.Verdict(r)
+		b.Header = sequence.VerdictHeader(r, lasted)
 		// The run need not have the shortest unsafe pause, so say where the limit is.
 		b.Notes = slices.Concat(b.Notes, describe.Requirements(r), []string{describe.Cause(r, q), describe.Tolerance(r.Margin, r.Renewal)})
 		for _, note := range slices.Concat(sequence.Tie(r, q), sequence.Shorter(r, q)) { // those notes leave them no room

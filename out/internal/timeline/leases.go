@@ -95,13 +95,20 @@ func (f *finder) addLease(lane int, t report.Timer, renewed bool) {
 	b, whole := f.ofTimer(Lease, lane, name, t), nanosOf(t.Earliest)
 	b.Due, b.expires = (b.start + whole).seconds(), t.Fired
 	text := name + " of " + whole.String()
-	switch length := b.length().String(); {
+
+	// The bar's length alone would read as that of the lease.
+	length := b.length().String()
+	share := length + " of " + whole.String()
+	if b.length() > whole {
+		share = whole.String() + " + " + (b.length() - whole).String()
+	}
+	switch {
 	case renewed:
-		f.add(b, text+", extended after "+length, "extended after "+length)
+		f.addLabelled(b, text+", extended after "+length, "extended after "+length, share)
 	case b.length() < whole:
-		f.add(b, text+", ended after "+length, "ended after "+length)
+		f.addLabelled(b, text+", ended after "+length, share)
 	case b.length() > whole:
-		f.add(b, text+", not yet over after "+length)
+		f.addLabelled(b, text+", not yet over after "+length, share)
 	default:
 		f.add(b, text+formula(t, whole), text)
 	}

@@ -90,7 +90,7 @@ var examples = map[string][]string{
 	"etcd max-failover=10s": {
 		"A lease 0..60: lease of 60s",
 		"A crash 0..10.001: crashed for 10.001s: the client dies without releasing the lock",
-		"lock service max-failover 0..10.001: 10.001s: time from the holder's death within which the other must take over",
+		"lock service takeover 0..10.001: 10.001s: time from the holder's death within which the other must take over",
 	},
 	// This lock never renews.
 	"ttl delay=40s": {
@@ -114,11 +114,11 @@ var examples = map[string][]string{
 		"A renewals 290..300: due after 10s",
 		"A renewals 300..318: overdue for 18s: no renewal arrives",
 		"A pause 300..618: paused for 318s; it may last 2h",
-		"A work 0..300: 300s: length of the job",
+		"A job 0..300: 300s until A prepares its write",
 		"B lease 318..608: extended 29 times in 290s",
 		"B lease 608..636: lease of 28s (ttl 30s, skew 2s)",
 		"B renewals 318..608: 29 renewals in 290s",
-		"B work 318..618: 300s: length of the job",
+		"B job 318..618: 300s until B prepares its write",
 	},
 	"heartbeat ttl=24h heartbeat=5ms skew=0s pause=100h": {
 		"A lease 0..86400: lease of 24h",
@@ -145,6 +145,26 @@ func TestBars(t *testing.T) {
 			}
 			checkChart(t, Of(r, r.Violation(), true))
 		})
+	}
+}
+
+// Where there is little room, a bar has its last label.
+func TestShortestLabelOfALeaseHasItsWholeLength(t *testing.T) {
+	for command, want := range map[string][]string{
+		"ttl pause=45s":                 {"30s"},
+		"ttl delay=3s write-timeout=1s": {"1s of 30s"},
+		"zkqueue pause=60s":             {"40s", "≈13.333s of 40s"},
+	} {
+		r := check(t, command)
+		var got []string
+		for _, b := range Bars(r, scene.New(r, r.Paced(r.Violation()))) {
+			if b.Kind == Lease {
+				got = append(got, b.Labels[len(b.Labels)-1])
+			}
+		}
+		if got = slices.Compact(got); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
 	}
 }
 
