@@ -23,6 +23,13 @@ func TestTimelineOfKubernetesLease(t *testing.T) {
 	b.exists(`.selected .write.good[data-client="A"]`)
 }
 
+func TestShortPauseShowsTheWholeLease(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	b.click(`[data-preset="safe"]`)
+	b.says(".selected .timeline .lease", "5s of 10s")
+	b.shoot("timeline-short-pause")
+}
+
 func TestCounterexampleReplacesAnImpossibleSchedule(t *testing.T) {
 	b := open(t, inBrowser(), "", usual)
 	b.choose("#protocol", "semaphore")

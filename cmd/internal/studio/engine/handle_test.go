@@ -43,6 +43,15 @@ func TestPresets(t *testing.T) {
 	}
 }
 
+// The page shows one of a bar's last two labels.
+func TestShortPausePresetLabelsItsWholeLease(t *testing.T) {
+	p := presets[slices.IndexFunc(presets, func(p Preset) bool { return p.ID == "safe" })]
+	lease := askFor[Run](t, OpRun, RunRequest{Setup: p.Setup, Script: p.Script}).Bars[0]
+	if want := []string{"lease of 10s, ended after 5s", "5s of 10s"}; !slices.Equal(lease.Labels, want) {
+		t.Errorf("got %q, want %q", lease.Labels, want)
+	}
+}
+
 func TestClockJumpPresetLosesDataWithOneJump(t *testing.T) {
 	p := presets[slices.IndexFunc(presets, func(p Preset) bool { return p.ID == "redlock-jump" })]
 	setup := Setup{Protocol: p.Setup.Protocol, Faults: p.Setup.Faults}
