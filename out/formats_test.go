@@ -139,7 +139,7 @@ func TestBrief(t *testing.T) {
 
 func TestDotLanes(t *testing.T) {
 	got := render(t, "dot-lanes", unsafe(), TextOptions{})
-	wantAll(t, got, "client c1", "client c2", "<B>storage", "FAULT: pause", "VIOLATION", "token 2", "wrongly believes")
+	wantAll(t, got, "client c1", "client c2", "<b>storage", "FAULT: pause", "VIOLATION", "token 2", "wrongly believes")
 	for _, variable := range []string{"minted", "phase", "highest"} {
 		if strings.Contains(got, variable) {
 			t.Errorf("the picture shows the variable %s", variable)

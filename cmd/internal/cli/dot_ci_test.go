@@ -136,10 +136,10 @@ func TestGraphvizCrossesNoText(t *testing.T) {
 func TestGraphvizKeepsTheTimeAxis(t *testing.T) {
 	for _, args := range []string{"etcd --pause 100s", "patroni --outage 60s", "ttl --timing bounded --faults pause --max-pause 2s"} {
 		source := clitest.Run(t, strings.Fields("graph --format dot "+args)...).Out
-		_, axis, _ := strings.Cut(source, "<TR><TD><TABLE BORDER=\"0\" CELLSPACING=\"0\" CELLPADDING=\"0\">")
+		_, axis, _ := strings.Cut(source, "<tr><td><table border=\"0\" cellspacing=\"0\" cellpadding=\"0\">")
 		firstRow, _, _ := strings.Cut(axis, "\n")
 		want := 0.0
-		for _, m := range regexp.MustCompile(`<TD WIDTH="(\d+)"`).FindAllStringSubmatch(firstRow, -1) {
+		for _, m := range regexp.MustCompile(`<td width="(\d+)"`).FindAllStringSubmatch(firstRow, -1) {
 			want += numbers(m[1])[0]
 		}
 		laidOut, err := cli.RunGraphviz(t.Context(), strings.NewReader(source), "json0")

@@ -64,6 +64,7 @@ func TestTimedPictureHasItsDurations(t *testing.T) {
 }
 
 func TestOtherViewsOfATimedRunHaveItsDurations(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, view := range []string{"--what lanes", "--what trace", "--format mermaid"} {
 		pictureSays(t, "graph ttl --clock-jump 40s "+view, "a lease of 30s", "one clock jump of up to 40s", "!at 0s")
 		pictureSays(t, "graph ttl --pause 45s "+view, "a lease of 30s", "one client pause of up to 45s", "at 0s", "at 45s")

@@ -2,6 +2,7 @@ package graphviz_test
 
 import (
 	"encoding/xml"
+	"errors"
 	"fmt"
 	"io"
 	"math/big"
@@ -86,6 +87,30 @@ func TestTextStaysTextInEveryView(t *testing.T) {
 	q.Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1)}
 	r.Timers = func(*checker.Trace) []report.Timer { return []report.Timer{} }
 	find(t, draw(t, graphviz.Lanes, r, q), "at 0s: "+text)
+}
+
+func TestSourceIsEasyToEdit(t *testing.T) {
+	r, q := violation("first", "second")
+	q.Trace.Steps[1].Line, q.Trace.Flows = "S1", []checker.Flow{{From: 1, To: 2, Taken: true}}
+	graph := &report.StateGraph{States: make([]report.GraphState, 2), Edges: []report.GraphEdge{{To: 1}}}
+	var b strings.Builder
+	err := errors.Join(graphviz.Lanes(&b, r, q), graphviz.Trace(&b, r, q), graphviz.Search(&b, r, &report.SearchTree{Shown: q}), graphviz.States(&b, r, graph))
+	q.Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1)}
+	r.Timers = func(*checker.Trace) []report.Timer { return []report.Timer{} }
+	if err := errors.Join(err, graphviz.Lanes(&b, r, q)); err != nil {
+		t.Fatal(err)
+	}
+
+	if n := strings.Count(b.String(), "digraph lockcheck {"); n != 5 {
+		t.Errorf("%d of 5 graphs have the name", n)
+	}
+	if found := regexp.MustCompile(`<[^<>]*[A-Z][^<>]*>`).FindAllString(strings.NewReplacer("=<", "=", "->", "").Replace(b.String()), 3); found != nil {
+		t.Errorf("these tags have upper case: %q", found)
+	}
+	defaults := regexp.MustCompile(`fixedsize="false"|fontsize="14"|penwidth="1"|style="solid"|dir="forward"|clip="true"`)
+	if found := defaults.FindAllString(b.String(), 3); found != nil {
+		t.Errorf("these attributes are defaults: %q", found)
+	}
 }
 
 func TestLoopReturnsToTheFirstStepThatRepeats(t *testing.T) {

@@ -141,12 +141,12 @@ func label(b sequence.Box) string {
 	var lines []string
 	for _, l := range b.Lines {
 		if l.Bold {
-			lines = append(lines, "<B>"+escape(l.Text)+"</B>")
+			lines = append(lines, "<b>"+escape(l.Text)+"</b>")
 		} else {
 			lines = append(lines, escape(l.Text))
 		}
 	}
-	return strings.Join(lines, "<BR/>")
+	return strings.Join(lines, "<br/>")
 }
 
 // box turns a node into a rounded box.
@@ -203,7 +203,7 @@ func (d *grid) addStep(row sequence.Row) {
 	if !d.Cards {
 		d.nodes[r][d.index(d.captions())].Attrs("shape", "plain", "fixedsize", "false", "fontname", sequence.Font, "fontsize", "14",
 			"fontcolor", row.Caption.Text, "label", dot.HTML(fmt.Sprintf(
-				`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="%d" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s">%s</TD></TR></TABLE>`,
+				`<table border="0" cellspacing="0"><tr><td width="%d" align="left" balign="left" bgcolor="%s">%s</td></tr></table>`,
 				d.Columns*15/2, row.Caption.Fill, label(row.Caption))))
 	}
 }
@@ -303,7 +303,7 @@ func (d *grid) addLoop() {
 }
 
 func newGraph() *dot.Graph {
-	g := dot.NewGraph(dot.Directed)
+	g := dot.NewGraph(dot.Directed).ID("lockcheck")
 	g.Attrs("pad", "0.2", "bgcolor", "white")
 	return g
 }
@@ -320,19 +320,19 @@ func entitle(g *dot.Graph, header sequence.Header, legend []sequence.Meaning, he
 	var b strings.Builder
 	add := func(format string, lines []string) {
 		for _, l := range lines {
-			fmt.Fprintf(&b, "<TR><TD>"+format+"</TD></TR>", cmp.Or(escape(l), "&#160;"))
+			fmt.Fprintf(&b, "<tr><td>"+format+"</td></tr>", cmp.Or(escape(l), "&#160;"))
 		}
 	}
-	add(`<FONT POINT-SIZE="18"><B>%s</B></FONT>`, heights.Pad(sequence.TitlePart, sequence.WrapTitle(header.Title)))
+	add(`<font point-size="18"><b>%s</b></font>`, heights.Pad(sequence.TitlePart, sequence.WrapTitle(header.Title)))
 	add("%s", heights.Pad(sequence.DurationsPart, header.DurationLines()))
-	add(`<FONT COLOR="`+sequence.Muted+`">%s</FONT>`, heights.Pad(sequence.NotesPart, sequence.Subtitle(header.Notes)))
+	add(`<font color="`+sequence.Muted+`">%s</font>`, heights.Pad(sequence.NotesPart, sequence.Subtitle(header.Notes)))
 	if len(legend) > 0 {
-		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0"><TR>`)
+		b.WriteString(`<tr><td><table border="0" cellspacing="4" cellpadding="0"><tr>`)
 		for _, m := range legend {
-			fmt.Fprintf(&b, `<TD ALIGN="RIGHT"><FONT COLOR="%s">&#9632;</FONT></TD><TD ALIGN="LEFT">%s</TD>`, m.Colour, escape(m.Text))
+			fmt.Fprintf(&b, `<td align="right"><font color="%s">&#9632;</font></td><td align="left">%s</td>`, m.Colour, escape(m.Text))
 		}
-		b.WriteString("</TR></TABLE></TD></TR>")
+		b.WriteString("</tr></table></td></tr>")
 	}
 	g.Attrs("labelloc", "t", "fontname", sequence.Font, "fontcolor", sequence.Ink,
-		"label", dot.HTML(`<TABLE BORDER="0" CELLSPACING="0">`+b.String()+"</TABLE>"))
+		"label", dot.HTML(`<table border="0" cellspacing="0">`+b.String()+"</table>"))
 }

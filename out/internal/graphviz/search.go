@@ -126,7 +126,7 @@ func (p *searchPicture) node(x, row float64) dot.Node {
 
 func (p *searchPicture) count(row float64, text string) {
 	const width = 90
-	cells(p.node(-(treeWidth+width)/2-14, row), cell(width, "RIGHT", textBox(sequence.MutedTone, text)))
+	cells(p.node(-(treeWidth+width)/2-14, row), cell(width, "right", textBox(sequence.MutedTone, text)))
 }
 
 func (p *searchPicture) caption(row float64, b sequence.Box) {
@@ -134,7 +134,7 @@ func (p *searchPicture) caption(row float64, b sequence.Box) {
 	if p.scene == nil {
 		width /= 3
 	}
-	cells(p.node((treeWidth+float64(width))/2+14, row), cell(width, "LEFT", b))
+	cells(p.node((treeWidth+float64(width))/2+14, row), cell(width, "left", b))
 }
 
 func (p *searchPicture) words(level int) sequence.Box {

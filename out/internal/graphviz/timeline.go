@@ -20,21 +20,21 @@ func addTimeAxis(g *dot.Graph, c *timeline.Chart, heights sequence.Heights) {
 		if row.Banded {
 			w.bands = c.Bands
 		}
-		b.WriteString("<TR><TD>" + table + "><TR>")
+		b.WriteString("<tr><td>" + table + "><tr>")
 		for _, cell := range row.Cells {
 			w.fill(cell.Left, sequence.Stroke{})
 			w.cell(cell)
 		}
 		w.fill(c.Width, sequence.Stroke{})
-		b.WriteString("</TR></TABLE></TD></TR>\n")
+		b.WriteString("</tr></table></td></tr>\n")
 	}
-	b.WriteString("</TABLE>")
+	b.WriteString("</table>")
 	entitle(g, c.Header, c.Legend, heights)
 	g.Node("timeline").Attrs("shape", "plain", "fontname", sequence.Font, "fontsize", "14", "label", dot.HTML(b.String()))
 }
 
 // table opens the tag of a table that adds no space.
-const table = `<TABLE BORDER="0" CELLSPACING="0" CELLPADDING="0"`
+const table = `<table border="0" cellspacing="0" cellpadding="0"`
 
 // rowWriter writes the cells of a row from left to right.
 type rowWriter struct {
@@ -49,7 +49,7 @@ func (w *rowWriter) background(x, limit int) (attribute string, end int) {
 		if x < band.Left {
 			return "", min(band.Left, limit)
 		} else if x < band.Right {
-			return ` BGCOLOR="` + timeline.BandColour + `"`, min(band.Right, limit)
+			return ` bgcolor="` + timeline.BandColour + `"`, min(band.Right, limit)
 		}
 	}
 	return "", limit
@@ -61,9 +61,9 @@ func (w *rowWriter) fill(right int, s sequence.Stroke) {
 		colour, end := w.background(w.x, right)
 		line := ""
 		if s.Width > 0 {
-			line = fmt.Sprintf(`%s FIXEDSIZE="TRUE" WIDTH="%d" HEIGHT="%.0f" BGCOLOR="%s"><TR><TD></TD></TR></TABLE>`, table, end-w.x, s.Width, s.Colour)
+			line = fmt.Sprintf(`%s fixedsize="true" width="%d" height="%.0f" bgcolor="%s"><tr><td></td></tr></table>`, table, end-w.x, s.Width, s.Colour)
 		}
-		fmt.Fprintf(w.b, `<TD WIDTH="%d" HEIGHT="%d"%s>%s</TD>`, end-w.x, w.height, colour, line)
+		fmt.Fprintf(w.b, `<td width="%d" height="%d"%s>%s</td>`, end-w.x, w.height, colour, line)
 		w.x = end
 	}
 }
@@ -74,15 +74,15 @@ func (w *rowWriter) cell(c timeline.Cell) {
 		return
 	}
 	attributes, text := "", ""
-	if words := label(c.Box); words != "" { // Graphviz rejects an empty FONT
-		text = `<FONT COLOR="` + c.Box.Text + `">` + words + "</FONT>"
+	if words := label(c.Box); words != "" { // Graphviz rejects an empty font
+		text = `<font color="` + c.Box.Text + `">` + words + "</font>"
 	}
 	if c.Box.Border != "" {
-		text = fmt.Sprintf(`<TABLE STYLE="ROUNDED" BORDER="%.0f" CELLBORDER="0" CELLSPACING="0" CELLPADDING="0" COLOR="%s" BGCOLOR="%s"><TR><TD>%s</TD></TR></TABLE>`,
+		text = fmt.Sprintf(`<table style="rounded" border="%.0f" cellborder="0" cellspacing="0" cellpadding="0" color="%s" bgcolor="%s"><tr><td>%s</td></tr></table>`,
 			c.Box.Width, c.Box.Border, c.Box.Fill, text)
 	} else if c.Align != timeline.Centre {
-		attributes = fmt.Sprintf(` ALIGN="%s" BALIGN="%[1]s" CELLPADDING="2"`, c.Align)
+		attributes = fmt.Sprintf(` align="%s" balign="%[1]s" cellpadding="2"`, c.Align)
 	}
-	fmt.Fprintf(w.b, `<TD WIDTH="%d" HEIGHT="%d"%s>%s</TD>`, c.Right-c.Left, w.height, attributes, text)
+	fmt.Fprintf(w.b, `<td width="%d" height="%d"%s>%s</td>`, c.Right-c.Left, w.height, attributes, text)
 	w.x = c.Right
 }

@@ -34,7 +34,7 @@ func Trace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 		var row []string
 		for i, used := range []bool{true, true, s.Belief.Known.Believes && s.Belief.Known.Holds, r.Branches != nil} {
 			if boxes[i].Fill = ""; used {
-				row = append(row, cell(traceColumns[i]*8, "LEFT", boxes[i]))
+				row = append(row, cell(traceColumns[i]*8, "left", boxes[i]))
 			}
 		}
 		n := g.Node(fmt.Sprintf("s%04d", len(rows)))

@@ -24,7 +24,7 @@ func (e element) attribute(name string) string {
 	return ""
 }
 
-var tag = regexp.MustCompile(`<[A-Z/][^<>]*>`)
+var tag = regexp.MustCompile(`<[a-z/][^<>]*>`)
 
 // says wants some words in a picture, or with a leading "!" wants them absent.
 func says[T any](t *testing.T, view func(io.Writer, *report.Report, T) error, r *report.Report, subject T, wanted ...string) {
@@ -57,7 +57,7 @@ func segments(all []element, class string) string {
 	}
 	var found []string
 	for _, e := range having(all, `class="`+class+`"`) {
-		way := map[string]string{"none": "-", "forward": ">", "back": "<"}[e.attribute("dir")]
+		way := map[string]string{"none": "-", "": ">", "back": "<"}[e.attribute("dir")]
 		tip := map[string]string{">": "arrowhead", "<": "arrowtail"}[way] // Graphviz draws only that end
 		if way != "-" && e.attribute(tip) == "tee" {
 			way += "|"
@@ -115,7 +115,7 @@ func TestRowsOfATimeAxisAreEquallyWide(t *testing.T) {
 	var widths []int
 	for row := range strings.Lines(find(t, draw(t, graphviz.Lanes, r, q), "enters").attributes) {
 		sum := 0
-		for _, cell := range regexp.MustCompile(`<TD WIDTH="(-?\d+)"`).FindAllStringSubmatch(row, -1) {
+		for _, cell := range regexp.MustCompile(`<td width="(-?\d+)"`).FindAllStringSubmatch(row, -1) {
 			width, _ := strconv.Atoi(cell[1])
 			if sum += width; width <= 0 {
 				t.Errorf("a cell has the width %d", width)
@@ -166,7 +166,7 @@ func TestStatesShowOnlyWhatChanges(t *testing.T) {
 	}
 	want := []string{
 		"n1 START n = 0 rounded,filled", "n2 n = 0; seen = true rounded,filled", "n3 nothing is set rounded,filled",
-		"n1 n2 Up or Jump solid", "n1 n3 Crash dashed", "n2 n3 Clear solid false", "n3 n1 Reset solid false",
+		"n1 n2 Up or Jump", "n1 n3 Crash dashed", "n2 n3 Clear false", "n3 n1 Reset false",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
@@ -281,7 +281,7 @@ func TestFoldShortensLongLabels(t *testing.T) {
 	f.Edges = append(f.Edges, report.FoldEdge{From: 1, To: -1, Sentences: []string{"fails"}, Faults: true}, report.FoldEdge{From: 2, Sentences: []string{"returns"}})
 	says(t, graphviz.Folded, r, f, "one, or two", "three, or another step", "4. d ... 7. g 8. h 9. i", "10. VIOLATION: j")
 	all := draw(t, graphviz.Folded, r, f)
-	for text, want := range map[string]string{"fails": sequence.Red + "dashed", "returns": sequence.OtherStroke.Colour + "solid"} {
+	for text, want := range map[string]string{"fails": sequence.Red + "dashed", "returns": sequence.OtherStroke.Colour} {
 		if e := find(t, all, text); e.attribute("color")+e.attribute("style") != want {
 			t.Errorf("got %v, want %s", e, want)
 		}
@@ -293,13 +293,13 @@ func TestTimeAxisDrawsItsLinesAndBoxesWithinTheirCells(t *testing.T) {
 	q.Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1), big.NewRat(4e9, 1)}
 	r.Timers = func(*checker.Trace) []report.Timer { return []report.Timer{} }
 	picture := find(t, draw(t, graphviz.Lanes, r, q), "enters").attributes
-	lines := regexp.MustCompile(`<TD WIDTH="(\d+)"[^>]*><TABLE[^>]* FIXEDSIZE="TRUE" WIDTH="(\d+)" HEIGHT="(\d+)"`).FindAllStringSubmatch(picture, -1)
+	lines := regexp.MustCompile(`<td width="(\d+)"[^>]*><table[^>]* fixedsize="true" width="(\d+)" height="(\d+)"`).FindAllStringSubmatch(picture, -1)
 	for _, m := range lines {
 		if m[1] != m[2] || m[3] == "0" {
 			t.Errorf("a cell of width %s has a line of %s by %s", m[1], m[2], m[3])
 		}
 	}
-	if len(lines) == 0 || !strings.Contains(picture, "ROUNDED") || !strings.Contains(picture, `BALIGN="LEFT"`) || strings.Contains(picture, `=""`) {
+	if len(lines) == 0 || !strings.Contains(picture, "rounded") || !strings.Contains(picture, `balign="left"`) || strings.Contains(picture, `=""`) {
 		t.Errorf("want lines, boxes and aligned text, and no empty attribute, in %s", picture)
 	}
 }
@@ -311,7 +311,7 @@ func TestOnlyAFaultOnAnEdgeHasABackground(t *testing.T) {
 	f.Shown, f.Path = q, []int{0, 1, 2}
 	all := draw(t, graphviz.Folded, r, f)
 	for text, want := range map[string]bool{"acquires": false, "stalls": true} {
-		if e := find(t, all, text); strings.Contains(e.attributes, `BGCOLOR="#`) != want || strings.Contains(e.attributes, `BGCOLOR=""`) {
+		if e := find(t, all, text); strings.Contains(e.attributes, `bgcolor="#`) != want || strings.Contains(e.attributes, `bgcolor=""`) {
 			t.Errorf("got %v", e)
 		}
 	}
@@ -325,7 +325,7 @@ func number(text string) float64 {
 	return n
 }
 
-var cellWidth = regexp.MustCompile(`<TD WIDTH="(\d+)"`)
+var cellWidth = regexp.MustCompile(`<td width="(\d+)"`)
 
 // A character takes about 7 points.
 func TestCellsAreAboutAsWideAsTheirLongestLine(t *testing.T) {
@@ -335,8 +335,8 @@ func TestCellsAreAboutAsWideAsTheirLongestLine(t *testing.T) {
 	for name, all := range map[string][]element{
 		"lanes": draw(t, graphviz.Lanes, r, q), "trace": draw(t, graphviz.Trace, r, q), "search": draw(t, graphviz.Search, r, &report.SearchTree{Shown: q}),
 	} {
-		cell := find(t, having(all, "<TD"), "word word").attributes
-		longest := len(slices.MaxFunc(tag.Split(cell[strings.Index(cell, "<TD"):strings.Index(cell, "</TD")], -1), func(a, b string) int { return len(a) - len(b) }))
+		cell := find(t, having(all, "<td"), "word word").attributes
+		longest := len(slices.MaxFunc(tag.Split(cell[strings.Index(cell, "<td"):strings.Index(cell, "</td")], -1), func(a, b string) int { return len(a) - len(b) }))
 		if perCharacter := number(cellWidth.FindStringSubmatch(cell)[1]) / float64(longest); perCharacter < 7 || perCharacter > 10.5 {
 			t.Errorf("%s: %.1f points for each of %d characters", name, perCharacter, longest)
 		}
@@ -350,7 +350,7 @@ func TestCaptionsOfASearchStayBesideItAndWithinItsHeight(t *testing.T) {
 	_, top := position(find(t, all, "1. word"))
 	last := find(t, all, "70. ")
 	x, bottom := position(last)
-	if gap := x - number(cellWidth.FindStringSubmatch(last.attributes)[1])/2 - 340; gap < 0 || gap > 20 || top-bottom > 1400 || strings.Contains(last.attributes, "<BR") {
+	if gap := x - number(cellWidth.FindStringSubmatch(last.attributes)[1])/2 - 340; gap < 0 || gap > 20 || top-bottom > 1400 || strings.Contains(last.attributes, "<br") {
 		t.Errorf("the captions run from %v to %v, %v points from the tree, and end with %v", top, bottom, gap, last)
 	}
 }

@@ -116,14 +116,14 @@ func omissions(r *report.Report, bounded bool) (notes []string) {
 func cell(width int, align string, b sequence.Box) string {
 	fill := ""
 	if b.Fill != "" {
-		fill = ` BGCOLOR="` + b.Fill + `"`
+		fill = ` bgcolor="` + b.Fill + `"`
 	}
-	return fmt.Sprintf(`<TD WIDTH="%d" ALIGN="%s" BALIGN="%[2]s"%s><FONT COLOR="%s">%s</FONT></TD>`, width, align, fill, b.Text, cmp.Or(label(b), " "))
+	return fmt.Sprintf(`<td width="%d" align="%s" balign="%[2]s"%s><font color="%s">%s</font></td>`, width, align, fill, b.Text, cmp.Or(label(b), " "))
 }
 
 // cells turns a node into a row of cells.
 func cells(n dot.Node, row ...string) {
-	n.Attrs("shape", "plain", "fontname", sequence.Font, "label", dot.HTML(`<TABLE BORDER="0" CELLSPACING="0"><TR>`+strings.Join(row, "")+"</TR></TABLE>"))
+	n.Attrs("shape", "plain", "fontname", sequence.Font, "label", dot.HTML(`<table border="0" cellspacing="0"><tr>`+strings.Join(row, "")+"</tr></table>"))
 }
 
 // arrow makes an edge an arrow, labelled with boxes from top to bottom.
@@ -134,10 +134,10 @@ func arrow(e dot.Edge, s sequence.Stroke, boxes ...sequence.Box) dot.Edge {
 		if b.Width < 2 { // only faults and outcomes keep their background, which would hide other edges
 			b.Fill = ""
 		}
-		rows += "<TR>" + cell(0, "LEFT", b) + "</TR>"
+		rows += "<tr>" + cell(0, "left", b) + "</tr>"
 	}
 	if rows != "" {
-		e.Attrs("fontname", sequence.Font, "fontsize", "12", "label", dot.HTML(`<TABLE BORDER="0" CELLSPACING="2" CELLPADDING="1">`+rows+"</TABLE>"))
+		e.Attrs("fontname", sequence.Font, "fontsize", "12", "label", dot.HTML(`<table border="0" cellpadding="1">`+rows+"</table>"))
 	}
 	return e
 }

@@ -58,8 +58,8 @@ type Align string
 // The alignments, as Graphviz spells them.
 const (
 	Centre Align = ""
-	Left   Align = "LEFT"
-	Right  Align = "RIGHT"
+	Left   Align = "left"
+	Right  Align = "right"
 )
 
 // Band is the vertical guide of an instant.
