@@ -67,7 +67,8 @@ type app struct {
 	target     *verify.Target
 	targetErr  error
 
-	guard fileGuard
+	guard       fileGuard
+	formatRules map[*cobra.Command]formatRule
 	caveatFlags
 
 	progress    *progress
@@ -111,11 +112,8 @@ func (a *app) execute(args []string) (err error) {
 			err = &panicError{value: r, stack: debug.Stack()}
 		}
 	}()
-	root := a.root()
-	if a.env.Backend != nil {
-		a.env.Backend.Extend(root)
-	}
-	if err := a.addParameters(root, args); err != nil {
+	root, err := a.rootFor(args)
+	if err != nil {
 		return err
 	}
 	if isCompletionRequest(args) {
@@ -125,6 +123,15 @@ func (a *app) execute(args []string) (err error) {
 	}
 	root.SetArgs(args)
 	return root.Execute()
+}
+
+// rootFor builds the command tree, with the flags of the model that args name.
+func (a *app) rootFor(args []string) (*cobra.Command, error) {
+	root := a.root()
+	if a.env.Backend != nil {
+		a.env.Backend.Extend(root)
+	}
+	return root, a.addParameters(root, args)
 }
 
 func (a *app) warn(text string) { a.message("warning: " + text) }
@@ -215,7 +222,7 @@ func (a *app) root() *cobra.Command {
 	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, args []string) error {
 		a.warnOfMisreadFlags(cmd, args)
-		return cmp.Or(a.readConfigFiles(cmd, args), a.implyJSON(cmd), formatByExtension(cmd))
+		return cmp.Or(a.readConfigFiles(cmd, args), a.implyJSON(cmd), a.formatByExtension(cmd, args))
 	}
 	root.Flags().BoolVar(&version, "version", false, "print the version")
 	root.CompletionOptions.HiddenDefaultCmd = false

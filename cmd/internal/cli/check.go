@@ -121,11 +121,10 @@ func (o *checkOptions) resolveOutput(formatGiven bool) error {
 		return nil
 	}
 	if !formatGiven {
+		// Some formats, such as shiviz, have no extension but their name.
 		extension := strings.TrimPrefix(strings.ToLower(filepath.Ext(o.output)), ".")
-		o.format = cmp.Or(map[string]string{"": "text", "txt": "text", "log": "text", "gv": "dot", "mmd": "mermaid"}[extension], extension)
-		if strings.HasSuffix(o.output, ".itf.json") {
-			o.format = "itf"
-		} else if !slices.Contains(namesOf(formats), o.format) {
+		o.format = cmp.Or(formatOfFile(o.output, namesOf(formats)), extension, "text")
+		if !slices.Contains(namesOf(formats), o.format) {
 			return fmt.Errorf("-o %s: the extension selects no format; add --format, or use `lockcheck graph` for a picture", o.output)
 		}
 	}

@@ -103,14 +103,26 @@ func (a *app) compareCommand() *cobra.Command {
 	f.Var(durationValue{&o.timeout}, "timeout", "stop after this time and report what is known")
 	f.BoolVar(&o.noCache, "no-cache", false, "do not read or write cached results")
 	f.Var(choiceValue{&o.format, namesOf(selectionFormats)}, "format", withChoices("output format", namesOf(selectionFormats)))
-	f.StringVarP(&o.output, "output", "o", "", "write to `FILE` instead of stdout")
+	f.StringVarP(&o.output, "output", "o", "", outputUsage)
 	f.StringArrayVar(&o.reports, "report", nil, "also write a report, as `FORMAT=FILE` (repeatable; - is stdout)")
 	f.BoolVar(&o.quiet, "quiet", false, "print no progress and no text; only set the exit status")
 	o.addBriefFlag(cmd)
 	o.addColourFlag(cmd)
 	fixedValues(cmd, "expect", expectChoices...)
 	fixedValues(cmd, "format", namesOf(selectionFormats)...)
+	a.limitFormats(cmd, func(format string, args []string) error { return requireFormat(format, o.formatsFor(args)) })
 	return cmd
+}
+
+// formatsFor returns the formats of what [app.runCompare] runs for the arguments.
+func (o *compareOptions) formatsFor(args []string) []form[compared] {
+	switch names := splitNames(args); {
+	case o.ifExists || len(names) == 1 && isSuite(names[0]) || o.matrix.HasRequirements():
+		return suiteFormats
+	case len(names) == 0:
+		return libraryFormats
+	}
+	return selectionFormats
 }
 
 func (a *app) runCompare(cmd *cobra.Command, o *compareOptions, args []string) error {

@@ -15,11 +15,17 @@ type compareFiles struct {
 	baseline *pending // that is written anew; nil if none is
 }
 
+func requireFormat(format string, formats []form[compared]) error {
+	if names := namesOf(formats); !slices.Contains(names, format) {
+		return fmt.Errorf("--format %s does not apply to these arguments; possible: %s", format, strings.Join(names, ", "))
+	}
+	return nil
+}
+
 // open opens the output files.
 func (o *compareOptions) open(g *fileGuard, formats []form[compared]) (_ *compareFiles, err error) {
-	names := namesOf(formats)
-	if !slices.Contains(names, o.format) {
-		return nil, fmt.Errorf("--format %s does not apply to these arguments; possible: %s", o.format, strings.Join(names, ", "))
+	if err := requireFormat(o.format, formats); err != nil {
+		return nil, err
 	}
 	f := &compareFiles{formats: formats}
 	defer func() {
@@ -30,7 +36,7 @@ func (o *compareOptions) open(g *fileGuard, formats []form[compared]) (_ *compar
 	if f.answer, err = g.createIf(o.output); err != nil {
 		return nil, err
 	}
-	if f.reports, err = g.openFiles(o.reports, names, f.answer); err != nil {
+	if f.reports, err = g.openFiles(o.reports, namesOf(formats), f.answer); err != nil {
 		return nil, err
 	}
 	if !o.update {

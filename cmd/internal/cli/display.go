@@ -1,16 +1,12 @@
 package cli
 
 import (
-	"fmt"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
@@ -43,6 +39,8 @@ func (a *app) textOptions(s *appearance, stdout, full bool) out.TextOptions {
 	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Lanes: s.asksForLong(), Full: full, JSONVersion: int(a.jsonVersion)}
 }
 
+const outputUsage = "write to `FILE` instead of stdout, in --format or else by its extension"
+
 // document holds the output flags of a command that writes one text or file.
 type document struct {
 	appearance
@@ -55,7 +53,7 @@ func (d *document) addFlags(cmd *cobra.Command, formats []string, formatUsage st
 	d.format = "text"
 	f := cmd.Flags()
 	f.Var(choiceValue{&d.format, formats}, "format", formatUsage)
-	f.StringVarP(&d.output, "output", "o", "", "write to `FILE` instead of stdout")
+	f.StringVarP(&d.output, "output", "o", "", outputUsage)
 	f.BoolVar(&d.quiet, "quiet", false, "print no progress")
 	d.addColourFlag(cmd)
 	fixedValues(cmd, "format", formats...)
@@ -139,21 +137,4 @@ func (a *app) print(d *display, r *report.Report) error {
 		return out.TextDetails(a.env.Out, r, a.resultOptions(d))
 	}
 	return inForm(formats, d.format, r, a.resultOptions(d))(a.env.Out)
-}
-
-// formatByExtension lets the name of an output file select the format of a command that
-// otherwise writes text. It refuses the name of a picture, which no viewer could open.
-func formatByExtension(cmd *cobra.Command) error {
-	formats := map[string][]string{"compare": namesOf(selectionFormats), "explain": namesOf(explainFormats), "threshold": namesOf(toleranceFormats)}[cmd.Name()]
-	if formats == nil || cmd.Flags().Changed("format") {
-		return nil
-	}
-	name := cmd.Flag("output").Value.String()
-	switch extension := strings.TrimPrefix(strings.ToLower(filepath.Ext(name)), "."); {
-	case extension == "json", cmd.Name() == "compare" && (extension == "md" || extension == "html"): // any arguments allow these
-		return cmd.Flags().Set("format", extension)
-	case slices.Contains([]string{"png", "svg", "pdf", "jpg", "jpeg", "gif", "webp", "dot", "gv"}, extension):
-		return fmt.Errorf("-o %s: %s draws no picture; its formats are %s", phrase.Quote(name), cmd.Name(), phrase.And(formats))
-	}
-	return nil
 }

@@ -32,7 +32,7 @@ func (a *app) mapCommand() *cobra.Command {
 		Example: "  lockcheck map ttl-watchdog --faults pause=1 --x ttl=11s..60s \\\n" +
 			"      --y max-pause=0s..60s\n" +
 			"  lockcheck map ttl --x ttl=1s..60s --y max-pause=0s..60s:1s --faults pause=1 \\\n" +
-			"      --format svg --output map.svg",
+			"      -o map.svg",
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runMap(cmd, o, args[0]) },
 	}

@@ -56,16 +56,28 @@ func (a *app) thresholdCommand() *cobra.Command {
 	f.BoolVar(&o.full, "full", false, "show every step of the counterexample with its state changes")
 	o.addBriefFlag(cmd)
 	completeDurations(cmd, "vary")
+	a.limitFormats(cmd, func(format string, _ []string) error { return a.thresholdFormatError(cmd, o, format) })
 	return cmd
 }
 
-func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string) error {
-	summary := o.vary == verify.Range{} && !cmd.Flags().Changed("vary")
-	if !summary && o.format == "md" {
+func (o *thresholdOptions) asksForSummary(cmd *cobra.Command) bool {
+	return o.vary == verify.Range{} && !cmd.Flags().Changed("vary")
+}
+
+func (a *app) thresholdFormatError(cmd *cobra.Command, o *thresholdOptions, format string) error {
+	summary := o.asksForSummary(cmd)
+	if !summary && format == "md" {
 		return errors.New("--format md is for the summary; omit --vary, or use text or json")
 	}
-	if o.HasRequirements() && summary && o.format == "json" && a.jsonVersion < 2 {
+	if o.HasRequirements() && summary && format == "json" && a.jsonVersion < 2 {
 		return errors.New("JSON version 1 has no place for a recommendation; add --json-version 2")
+	}
+	return nil
+}
+
+func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string) error {
+	if err := a.thresholdFormatError(cmd, o, o.format); err != nil {
+		return err
 	}
 	p, err := a.plan(cmd, name, &o.requestFlags, o.quiet)
 	if err != nil {
@@ -76,7 +88,7 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 		return err
 	}
 	defer end()
-	if summary {
+	if o.asksForSummary(cmd) {
 		tolerances := p.AdvisedTolerances
 		if o.format == "json" { // it has no place for advice
 			tolerances = p.Tolerances

@@ -34,7 +34,7 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	if of := cmd.Annotations[paramOf]; of != "" {
 		text = fmt.Sprintf("%s has no parameter --%s, and %s has no such flag", of, name, cmd.Name())
 	}
-	if hint := a.flagHint(cmd, name); hint != "" {
+	if hint := cmp.Or(a.outputHint(cmd, name), a.flagHint(cmd, name)); hint != "" {
 		text += "; " + hint
 	}
 	return errors.New(text)
@@ -62,7 +62,7 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return didYouMean("--" + longer)
 	}
 
-	value := strings.Replace(name, "markdown", "md", 1)
+	value := formatNamed(name)
 	if flag := flagWithValue(cmd, value); flag != "" {
 		return didYouMean("--" + flag + " " + value)
 	}
