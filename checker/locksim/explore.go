@@ -28,8 +28,9 @@ type explorer struct {
 	abandoned                       []workload
 	standardRuns, standardTakeovers int
 	hasValidity                     bool          // Acquire has returned a time
-	blockedRuns                     int           // that ended with a call of the lock still running
-	leak                            string        // the message about the first of them
+	blockedRuns                     int           // that ended with a goroutine still blocked
+	blockedCall                     string        // the message about the first with a call of the lock still running
+	leak                            string        // the message about the first of the others
 	overstay                        time.Duration // the longest that a client relied on an expired lease
 }
 
@@ -55,7 +56,7 @@ func (e *explorer) search() {
 	if slices.Contains(e.options.Kinds, Crash) {
 		e.takeoverRaces()
 	}
-	e.reportBlockedCalls()
+	e.reportLeaks()
 	e.reportOverstay()
 	if e.standardTakeovers == 0 && e.Incomplete == "" {
 		e.Incomplete = "no takeover: in no schedule did a client acquire the lock after\n" +
@@ -191,15 +192,9 @@ func (e *explorer) run(s schedule) *World {
 	}
 	w := &World{options: e.options, schedule: s}
 	switch err := runBubble(e.t, w, e.setup); {
-	case errors.Is(err, errCallBlocked):
-		// The search goes on, since another schedule may show a violation as the cause.
-		e.blockedRuns++
-		switch e.blockedRuns {
-		case 1:
-			e.leak = leakText + "\n\n" + strings.Join(bubbleStacks(), "\n\n") + "\n" + e.replayLine(s.String())
-		case maxBlockedRuns:
-			e.stop(fmt.Sprintf("%d schedules ended with a call of the lock still blocked.", maxBlockedRuns))
-		}
+	case leftGoroutines(err):
+		// The search goes on, since this or another schedule may show the harm of a goroutine that hangs.
+		e.noteBlockedRun(s, err)
 	case errors.Is(err, errDeadlock):
 		e.record(s, w)
 		e.stop(err.Error())
@@ -220,12 +215,31 @@ func (e *explorer) run(s schedule) *World {
 	return w
 }
 
-// reportBlockedCalls treats calls that outlived their run as a leak, unless a
-// violation explains them.
-func (e *explorer) reportBlockedCalls() {
-	if e.leak != "" && e.Violations[CallsReturn] == nil {
-		e.Incomplete = e.leak
+// noteBlockedRun counts a run that [leftGoroutines], and keeps the stacks of the first of each kind.
+func (e *explorer) noteBlockedRun(s schedule, err error) {
+	withStacks := func(cause error) string {
+		return cause.Error() + "\n\n" + strings.Join(bubbleStacks(), "\n\n") + "\n" + e.replayLine(s.String())
 	}
+	isCall := errors.Is(err, errCallBlocked)
+	if isCall && e.blockedCall == "" {
+		e.blockedCall = withStacks(errLeak)
+	} else if !isCall && e.leak == "" {
+		e.leak = withStacks(err)
+	}
+
+	e.blockedRuns++
+	if e.blockedRuns == maxBlockedRuns {
+		e.stop(fmt.Sprintf("%d schedules ended with a call of the lock still blocked.", maxBlockedRuns))
+	}
+}
+
+// reportLeaks makes a check with leaked goroutines incomplete. A call that outlived its run is one
+// too, unless a violation explains it.
+func (e *explorer) reportLeaks() {
+	if e.Violations[CallsReturn] == nil {
+		e.Incomplete = cmp.Or(e.blockedCall, e.Incomplete)
+	}
+	e.Incomplete = cmp.Or(e.leak, e.Incomplete)
 }
 
 // reportOverstay keeps a lock from passing only because its waiter retries slowly.
@@ -278,7 +292,7 @@ func (e *explorer) inspect(v *Violation) {
 		return
 	}
 	w := &World{options: e.options, schedule: v.world.schedule, inspecting: true}
-	if err := runBubble(e.t, w, e.setup); err != nil && !errors.Is(err, errCallBlocked) || w.violated[v.property] == 0 {
+	if err := runBubble(e.t, w, e.setup); err != nil && !leftGoroutines(err) || w.violated[v.property] == 0 {
 		return
 	}
 	if v.property == CallsReturn {

@@ -123,6 +123,6 @@ func Explore(t *testing.T, o Options, setup Setup) *Result {
 		t.Fatal("locksim:", err)
 	}
 	e.visit(s, 0, 0)
-	e.reportBlockedCalls()
+	e.reportLeaks()
 	return e.Result
 }

@@ -23,9 +23,8 @@ var (
 
 // bubbleStacks returns the stacks in the newest bubble, without synctest's own.
 func bubbleStacks() []string {
-	buf := make([]byte, 4<<20)
 	stacks, newest := map[int][]string{}, 0
-	for stack := range strings.SplitSeq(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
+	for stack := range strings.SplitSeq(allStacks(), "\n\n") {
 		if m := bubbleHeader.FindStringSubmatch(stack); m != nil && !strings.Contains(stack, "\ntesting/synctest.") {
 			id, _ := strconv.Atoi(m[1])
 			stacks[id] = append(stacks[id], strings.TrimSpace(stack))
@@ -33,6 +32,16 @@ func bubbleStacks() []string {
 		}
 	}
 	return stacks[newest]
+}
+
+// allStacks returns the stacks of all goroutines. Those that earlier schedules have leaked come first.
+func allStacks() string {
+	for size := 4 << 20; ; size *= 2 {
+		buf := make([]byte, size)
+		if n := runtime.Stack(buf, true); n < size {
+			return string(buf[:n])
+		}
+	}
 }
 
 // blockedAt returns a line for each place in the user's code at which one of the
