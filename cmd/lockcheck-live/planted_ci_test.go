@@ -30,6 +30,8 @@ var plantedBugs = map[string]plantedCase{
 	"expire-separately none":                           {"recoverable", "crash"},
 	"error-as-success none -timeout":                   {exclusion, ""},
 	"timeout-as-success none -timeout":                 {exclusion, ""},
+	"works-without-server none":                        {exclusion, "partition"},
+	"watchdog-ignores-refusal watchdog -timeout":       {exclusion, "partition"},
 	"delete-after-error none -timeout":                 {wrongRelease, "loss,crash"},
 	"validity-from-response none":                      {exclusion, ""},
 	"validity-from-response none -timeout":             {exclusion, "delay"},

@@ -27,7 +27,8 @@ func TestPlan(t *testing.T) {
 	}{
 		"one server": {planner(1, Traits{Background: true}, DefaultFaults...),
 			"acquired:reset acquired:pause:released hold.1:delay-request:released wait.1:delay-request:released wait.1:delay-response:released " +
-				"hold.1:delay-response:500ms+partition acquire.1:delay-response:500ms+partition", "@ restart clock-jump"},
+				"hold.1:delay-response:500ms+partition acquire.1:delay-response:500ms+partition " +
+				"acquire.1:refuse:800ms wait.1:refuse hold.1:refuse renew.1:refuse release.1:refuse", "@ restart clock-jump"},
 		"no renewal": {planner(1, Traits{}, DefaultFaults...),
 			"acquired:reset acquire.1:partition:800ms acquire.1:lose-response:400ms+refuse wait.1:delay-request:acquired long-hold/1.4s acquired:partition/1.4s",
 			"+partition acquired:pause:released ready"},

@@ -139,7 +139,8 @@ func TestFormats(t *testing.T) {
 }
 
 func TestPassNamesThePathsThatTheWrapperDidNotTake(t *testing.T) {
-	const reentry, retry = "the later rounds of a polling loop; giving up an acquire, unless your wrapper does; re-entry, unless your wrapper nests", "a retry after a failed acquire, because the command exited in "
+	const reentry, retry = "the later rounds of a polling loop; giving up an acquire, unless your wrapper does; " +
+		"whether an abandoned acquire still takes the lock; re-entry, unless your wrapper nests", "a retry after a failed acquire, because the command exited in "
 	r := sample(explore.NotFound)
 	if got := r.untried(); !strings.Contains(got, reentry) || strings.Contains(got, retry) {
 		t.Errorf("without an exit: %s", got)

@@ -99,6 +99,8 @@ func acquire() (until time.Time, token int64) {
 		switch {
 		case err != nil && *bug == "error-as-success", errors.Is(err, os.ErrDeadlineExceeded) && *bug == "timeout-as-success":
 			return until, 1
+		case err != nil && *bug == "works-without-server" && db.Ping(ctx).Err() != nil:
+			return until, 1
 		case err != nil && *bug == "delete-after-error":
 			db.Del(ctx, name)
 		case token == 0 || time.Until(until) < ttl/10 && *bug != "validity-from-response":
@@ -188,6 +190,8 @@ func keepAlive(until time.Time) {
 	for {
 		time.Sleep(ttl / 3)
 		switch until, err := renew(); {
+		case err != nil && *bug == "watchdog-ignores-refusal" && !errors.Is(err, os.ErrDeadlineExceeded):
+			deadline.Reset(ttl)
 		case err != nil:
 		case until.IsZero():
 			fmt.Println("lost")
