@@ -24,12 +24,15 @@ type Call struct {
 	// or its value, and each imported name by "import " and its module: "import redis.Redis.lock".
 	Owner  string `yaml:"owner"`
 	Others string `yaml:"others"`
-	// NeedsOwner marks a name so common that only Owner makes it this call.
+	// NeedsOwner marks a name so common that only Owner or the Sign makes it this call, and only in
+	// a file with one of the Words.
 	NeedsOwner bool `yaml:"needs-owner"`
 	// Words are in lower case. If there are any, a call that matches neither pattern counts only if
 	// its file has one of them, or if it has the Sign.
 	Words []string      `yaml:"words"`
 	Sign  *ArgumentSign `yaml:"sign"`
+
+	Key KeyArgument `yaml:"key"` // a result shows it beside the lease
 
 	// Leases lists the ways to give the lease. The first that a call uses counts.
 	Leases  []LeaseArgument `yaml:"leases"`
@@ -40,12 +43,19 @@ type Call struct {
 	OptionsFrom int `yaml:"options-from"`
 	// SetBy lists the options, methods and fields that can give the lock an expiry in another way.
 	SetBy []string `yaml:"set-by"`
+	// ExpiredBy lists those of them that are a second command, which a crash can prevent.
+	ExpiredBy []string `yaml:"expired-by"`
 	// ConfiguredInList says that other code can still set the lease, unless the call is an item of a list.
 	ConfiguredInList bool `yaml:"configured-in-list"`
 
 	Renews    Renewal  `yaml:"renews"`
 	RenewedBy []string `yaml:"renewed-by"` // the methods with which a program renews the lock itself
 	Note      string   `yaml:"note"`       // shown with its lease
+
+	// UniqueOption is an option that must differ between clients, or a second one acquires at once.
+	UniqueOption string `yaml:"unique-option"`
+	// OptionsObject is set if one of the call's libraries ignores options that the others accept.
+	OptionsObject *OptionsObject `yaml:"options-object"`
 
 	// NotAcquiredBy is for a call that only creates a lock object. It lists the methods and fields
 	// that inspect or release that object.
@@ -65,6 +75,24 @@ type Call struct {
 type ArgumentSign struct {
 	Position int    `yaml:"position"` // as in [LeaseArgument]
 	Begins   string `yaml:"begins"`
+}
+
+// A KeyArgument says where a [Call] takes the lock's key. It is empty if the call takes none.
+type KeyArgument struct {
+	Name     string `yaml:"name"`     // of the parameter
+	Position int    `yaml:"position"` // as in [LeaseArgument]
+	After    string `yaml:"after"`    // the command's word that it follows instead
+}
+
+// OptionsObject describes a library that, from some version on, reads its options only from one
+// object, and only in the case in which the [Call] writes them.
+type OptionsObject struct {
+	Library string   `yaml:"library"`
+	Since   string   `yaml:"since"`    // that version
+	Owner   string   `yaml:"owner"`    // as in [Call], for this library alone
+	ShownBy string   `yaml:"shown-by"` // a method that earlier versions lack
+	Unless  []string `yaml:"unless"`   // the names that ask for their behaviour
+	Example string   `yaml:"example"`  // of such an object
 }
 
 // A LeaseArgument says where a [Call] takes its lease.

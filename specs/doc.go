@@ -7,6 +7,7 @@
 //	expected/NAME.yaml    the results that tests expect (see [Expect])
 //	options.yaml          the products' own option names (see [Option])
 //	calls.yaml            the calls that acquire their locks (see [Call])
+//	uncovered.yaml        the names in a program that their models do not cover (see [Uncovered])
 //
 // A product takes no Go, and a protocol only the words for a new property.
 // docs/internals/contributing.md has the steps.

@@ -103,11 +103,12 @@ const (
 	CaveatPrecondition CaveatKind = "precondition" // the real system must ensure something that no flag checks
 	CaveatSliced       CaveatKind = "sliced"       // the counts omit variables
 	CaveatConfig       CaveatKind = "config"       // the program may get other settings than those that were read
+	CaveatCode         CaveatKind = "code"         // of source code, only the settings were read
 	CaveatApproximate  CaveatKind = "approximate"  // a counterexample may be a false alarm
 )
 
 // FailOnKinds returns the kinds of caveat that "all" stands for. A SAFE verdict can also have
-// [CaveatConfig], which fails only if it is named.
+// [CaveatConfig], which fails only if it is named, and [CaveatCode], which never does.
 func FailOnKinds() []CaveatKind {
 	return []CaveatKind{CaveatVacuous, CaveatUntested, CaveatRestricted, CaveatIgnored, CaveatAssumed, CaveatPrecondition, CaveatSliced}
 }

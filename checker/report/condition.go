@@ -39,7 +39,7 @@ func (c Condition) String() string {
 
 // IsCondition reports whether a kind of caveat states a [Condition], and not a gap in the check.
 func (k CaveatKind) IsCondition() bool {
-	return k == CaveatAssumed || k == CaveatPrecondition || k == CaveatRestricted || k == CaveatConfig
+	return k == CaveatAssumed || k == CaveatPrecondition || k == CaveatRestricted || k == CaveatConfig || k == CaveatCode
 }
 
 // AsCondition returns a caveat whose kind [CaveatKind.IsCondition] as a condition.

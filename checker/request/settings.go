@@ -207,6 +207,7 @@ var Settings = []*Setting{
 	{Scope: Resolved, field: func(r *Request) any { return &r.Caveats }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Unsettled }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.MustKeepData }},
+	{Scope: Result, field: func(r *Request) any { return &r.NoTakeoverTime }},
 	{Scope: Result, field: func(r *Request) any { return &r.Quick }},
 	{Scope: Result, field: func(r *Request) any { return &r.Selected }},
 	{Scope: Result, field: func(r *Request) any { return &r.Headline }},

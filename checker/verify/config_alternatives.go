@@ -10,8 +10,10 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/specs"
 )
 
 // configAlternatives are the other values that a program may get instead of those that were read
@@ -22,6 +24,9 @@ type configAlternatives struct {
 	target             *Target
 	flags, loopOptions map[string]string // that were read
 	all                []options.Alternative
+	// These depend on the check too; see config_omissions.go.
+	omissions      []options.Omission
+	noTakeoverTime *report.SourceError
 	// blame attributes an error to the request's --config flag.
 	blame func(error) error
 }
@@ -40,6 +45,11 @@ func Settle(req Request) (Request, error) {
 
 // Settle implements [request.Settler].
 func (a *configAlternatives) Settle(req Request) (Request, error) {
+	if req.MaxFailover != "" && a.noTakeoverTime != nil {
+		return req, a.blame(a.noTakeoverTime)
+	}
+	req = a.withOmissions(req, req.MaxFailover != "")
+
 	failing, verdict, passing := a.firstFailing(req)
 	if failing != nil {
 		// Some gates accept an UNSAFE, so a lesser harm must not hide the one that they reject.
@@ -145,6 +155,9 @@ func (a *configAlternatives) adopt(req Request, lock *options.Alternative) Reque
 	origin := lock.Instead.Subject + "; the result is about that lock, because it fails first: " + phrase.Flags(lock.Flags)
 	req.Origins = slices.Concat([]string{origin}, req.Origins)
 	req.Caveats = slices.DeleteFunc(slices.Clone(req.Caveats), lock.Owns)
+	if lock.Instead.Caveat.Text != "" {
+		req.Caveats = append(req.Caveats, caveat.FromCatalogue([]specs.Caveat{lock.Instead.Caveat})...)
+	}
 	return req
 }
 

@@ -25,6 +25,8 @@ func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(c
 	alternatives := req.Unsettled.(*configAlternatives) // only Read sets it
 	req.Unsettled = nil
 	req.Limits, req.Progress = p.Request.Limits, p.Request.Progress
+	_, hasTakeoverTime := any(new(T)).(*report.Tolerances)
+	req = alternatives.withOmissions(req, hasTakeoverTime)
 
 	first, err := p.Target.Plan(req)
 	if err != nil {

@@ -84,13 +84,17 @@ func (t *Target) Read(req Request) (Request, error) {
 	}
 
 	blame := func(err error) error { return configError(&req, files, err) }
-	settings.Timeout = req.Timeout
+	settings.Timeout, settings.NeedsTakeoverTime = req.Timeout, req.MaxFailover != ""
 	if err := settings.ReadFiles(files); err != nil {
 		return req, blame(err)
 	}
 	read := withOptions(req, settings)
-	if all := settings.Alternatives(); all != nil {
-		read.Unsettled = &configAlternatives{t, settings.Flags(), settings.LoopOptions, all, blame}
+	all := settings.Alternatives()
+	if all != nil || settings.Omissions != nil || settings.NoTakeoverTime != nil {
+		read.Unsettled = &configAlternatives{
+			target: t, flags: settings.Flags(), loopOptions: settings.LoopOptions, all: all, blame: blame,
+			omissions: settings.Omissions, noTakeoverTime: settings.NoTakeoverTime,
+		}
 	}
 	return read, nil
 }

@@ -33,11 +33,11 @@ func (v Version) caveats(list report.CaveatList) *caveatKeys {
 }
 
 // withWarnings returns some sentences, never nil. Version 1 has no key for caveats, so there
-// the warnings about a user's model follow them.
+// the warnings about a user's model follow them, and the note that source code was not checked.
 func (v Version) withWarnings(texts []string, caveats report.CaveatList) []string {
 	all := append([]string{}, texts...)
 	if v < 2 {
-		all = append(all, caveats.Warnings().Texts()...)
+		all = slices.Concat(all, caveats.Warnings().Texts(), caveats.Of(report.CaveatCode).Texts())
 	}
 	return all
 }

@@ -201,6 +201,11 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 
 // AddFailover adds the takeover times of a product to a.
 func (v *Survey) AddFailover(a *report.Availability, p *Product) {
+	if reason := v.lock.Asked.NoTakeoverTime; reason != "" {
+		setUnknown(a, errors.New(reason))
+		return
+	}
+
 	a.RenewedBy = p.group.RenewedBy
 	if p.failover.assumes != "" {
 		a.Assumptions = append(a.Assumptions, p.failover.assumes)

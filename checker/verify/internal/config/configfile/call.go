@@ -86,6 +86,19 @@ func (c *source) positional(callee string, args []span) (name string, value span
 
 // isTimeUnit reports whether an argument looks like a unit, or is declared as a TimeUnit.
 func (c *source) isTimeUnit(argument string) bool {
+	return c.declaredUnits()[argument] || timeUnit().MatchString(argument)
+}
+
+var endsInUnit = pattern(`(?i)unit(?:\(\))?$`)
+
+// isOnlyUnit is like isTimeUnit, for an argument that may be a duration, such as TTL.
+func (c *source) isOnlyUnit(s span) bool {
+	argument := c.join(s.start, s.end)
+	return c.declaredUnits()[argument] || unitArgument().MatchString(argument) || endsInUnit().MatchString(argument)
+}
+
+// declaredUnits returns the names that have the type TimeUnit.
+func (c *source) declaredUnits() map[string]bool {
 	if c.units == nil {
 		c.units = map[string]bool{}
 		for i, t := range c.tokens {
@@ -96,7 +109,7 @@ func (c *source) isTimeUnit(argument string) bool {
 			}
 		}
 	}
-	return c.units[argument] || timeUnit().MatchString(argument)
+	return c.units
 }
 
 // declaresFunctionNamed reports whether the file declares a function or method of that name.

@@ -20,7 +20,7 @@ type source struct {
 	assignments []*assignment // in file order
 	byToken     map[int]*assignment
 	names       names
-	units       map[string]bool // see isTimeUnit
+	units       map[string]bool // see declaredUnits
 
 	spreads    map[int]int         // by the index of a bracket, that of its last spread
 	creations  map[int]*Creation   // by the index of their bracket

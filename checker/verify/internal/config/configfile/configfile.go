@@ -102,9 +102,10 @@ type Document struct {
 	Nested bool
 	// JSONPatch says that the file has operations of a JSON patch, even if they only add.
 	JSONPatch bool
-	Shifts    int         // the number of those that move the items of a list
-	Creations []*Creation // in file order
-	Locks     []*LockCall // of all products, in file order
+	Shifts    int            // the number of those that move the items of a list
+	Creations []*Creation    // in file order
+	Locks     []*LockCall    // of all products, in file order
+	Uncovered []UncoveredUse // likewise
 	// Foreign names the language of code whose comments and strings were only guessed.
 	Foreign string
 

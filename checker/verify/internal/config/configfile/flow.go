@@ -38,7 +38,10 @@ func (f *valueFlow) isNoLease(s *Setting, spec *specs.Call) bool {
 	known := entryOf(spec)
 	switch {
 	case f.at(a.token + 1).is("("): // an argument by position, or a setter
-		return f.isOtherCall(a.token+1, known)
+		// Django's lock has a version where that of redis-py has its lease.
+		lease, isOwn := f.ownBrackets[a.token+1]
+		isOtherArgument := isOwn && f.entriesAt(a.token) != nil && a.value != lease
+		return isOtherArgument || f.isOtherCall(a.token+1, known)
 	case s.Binding == Used:
 		return f.isOtherConstant(a, known)
 	}

@@ -1,10 +1,6 @@
 package configfile
 
-import (
-	"lockcheck/specs"
-	"strings"
-	"sync"
-)
+import "strings"
 
 // Code can acquire a lock without a plain call: it passes the method on, derives a class, or omits
 // the brackets. This file follows none of that. It only finds the places, as locks in the state
@@ -88,67 +84,9 @@ func (f *lockFinder) hasBareArguments(i int) bool {
 }
 
 // addUnread adds a lock of which only the place is known.
-func (f *lockFinder) addUnread(i int, known *knownCall) {
+func (f *lockFinder) addUnread(i int, known *knownCall) *LockCall {
 	call := f.newCall(callSite{name: i, open: -1}, known)
 	call.State = LeaseUnread
 	f.Locks = append(f.Locks, call)
-}
-
-// lockCreators returns the catalogue's calls by the methods that create their receiver.
-var lockCreators = sync.OnceValue(func() map[string]*knownCall {
-	byName := map[string]*knownCall{}
-	for _, call := range specs.Calls() {
-		for _, name := range call.CreatedBy {
-			if byName[name] == nil {
-				byName[name] = entryOf(call)
-			}
-		}
-	}
-	return byName
-})
-
-// examineCreator adds the lock object that the call at i returns, if its function leaves it to other
-// code to acquire it, as in runLocked(lock, job) or Kotlin's lock.withLock { }.
-func (f *lockFinder) examineCreator(i int) {
-	known, open := lockCreators()[f.at(i).text], f.argumentsAfter(i)
-	isMethodCall := open >= 0 && f.at(i-1).is(".")
-	if !isMethodCall || !f.isMentioned(known) || f.tracer().matches(f.chainTo(i), known.others()) {
-		return
-	}
-
-	isHandedOn := false
-	for _, use := range f.localUses(callSite{name: i, open: open}) {
-		member := use.end + 1
-		switch {
-		case !f.at(use.end).is("."):
-			isArgument := f.at(use.start-1).is("(", ",") && f.at(use.end).is(",", ")")
-			isHandedOn = isHandedOn || isArgument && !f.isLogged(use.start)
-		case f.entriesAt(member) != nil: // a plain call, which has been read
-			return
-		case !f.at(member).is(known.NotAcquiredBy...):
-			isHandedOn = true
-		}
-	}
-	if isHandedOn {
-		f.addUnread(i, known)
-	}
-}
-
-// localUses returns the expressions that stand for the result of a call: the call itself, or each use
-// of its local variable. It returns none for a field or a global, which the file acquires elsewhere.
-func (f *lockFinder) localUses(site callSite) (uses []span) {
-	variable := f.variableOf(site)
-	if variable < 0 {
-		return []span{{f.chainTo(site.name).first, f.closers[site.open] + 1}}
-	}
-	scope := f.localScope(variable)
-	if scope == nil {
-		return nil
-	}
-	for _, i := range f.tokensInScope(variable, scope) {
-		if !f.at(i - 1).is(".") {
-			uses = append(uses, span{i, i + 1})
-		}
-	}
-	return uses
+	return call
 }

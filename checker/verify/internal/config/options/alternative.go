@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/specs"
 )
 
 // An Alternative is other values that the program may get instead of those that were read.
@@ -16,8 +17,8 @@ type Alternative struct {
 	// NeverExpires marks a lock without a lease, and so without Flags. It can only get stuck.
 	NeverExpires bool
 
-	// Instead is set for a lock if the request gives the lease. There is then no flag left that a
-	// refusal could name, so a result is about that lock if it fails.
+	// Instead makes the result about this lock if it fails. It is set if the request gives the lease,
+	// which leaves no flag for a refusal to name, and for a SET NX that an older suite has not pinned.
 	Instead *Replacement
 
 	caveat string // the text of the one that names its lock, or ""
@@ -27,6 +28,7 @@ type Alternative struct {
 type Replacement struct {
 	Subject string // its place, and what its lease is
 	Sources []report.Source
+	Caveat  specs.Caveat // for a result about it, unless the text is empty
 }
 
 // The caveat about another lock has the first of these sentences, until a check of that lock passes.

@@ -36,6 +36,7 @@ type file struct {
 	invalid    bool                           // it was not named, and cannot be parsed
 
 	pins       map[string]bool
+	gated      bool                       // it or another file of the check has a pin
 	confirmed  map[*configfile.Key]bool   // the settings that the pins say are read
 	ignored    map[*configfile.Key]bool   // and those that they say are not
 	keys       map[*configfile.Key]string // see placeKeys
@@ -45,6 +46,7 @@ type file struct {
 // parseFiles reads each file once. One that is given with several selectors has all of them.
 func parseFiles(given []File, timeout time.Duration) (files []*file, err error) {
 	start := time.Now()
+	gated := slices.ContainsFunc(given, func(g File) bool { return len(g.Pins) > 0 })
 	for n, g := range given {
 		if timeout > 0 && n > 0 && time.Since(start) > timeout {
 			return nil, fmt.Errorf("--timeout %v was up after %d of %d config files; raise it, or give only the files that set the lock's options", timeout, n, len(given))
@@ -58,7 +60,7 @@ func parseFiles(given []File, timeout time.Duration) (files []*file, err error) 
 		if err != nil {
 			return nil, err
 		}
-		f.later = len(files) > 0
+		f.later, f.gated = len(files) > 0, gated
 		files = append(files, f)
 	}
 	return files, nil

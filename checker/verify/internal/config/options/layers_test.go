@@ -58,8 +58,8 @@ func (s scenario) check(t *testing.T) {
 	}
 }
 
-// isAssumption reports whether a caveat is the one that every result without pins has.
-func isAssumption(c specs.Caveat) bool { return c.Kind == "config" && c.Fix == "" }
+// isAssumption reports whether a caveat is one that every result without pins, or about code, has.
+func isAssumption(c specs.Caveat) bool { return c.Kind == "config" && c.Fix == "" || c.Kind == "code" }
 
 func one(product, name, text, want string) scenario {
 	file, _, _ := strings.Cut(name, "#")

@@ -63,6 +63,22 @@ func (l lock) name() string {
 	return "this lock"
 }
 
+// keyClause returns the words for the key that it locks, or "".
+func (l lock) keyClause() string {
+	if l.LockKey == "" {
+		return ""
+	}
+	return "its key is " + phrase.Quote(withoutSecret(l.LockKey))
+}
+
+// keyOfLease returns the [lock.keyClause] of the lock whose lease c is, or "".
+func (r *reader) keyOfLease(c candidate) string {
+	if i := slices.IndexFunc(r.locks, func(l lock) bool { return l.key == c.Key }); i >= 0 {
+		return r.locks[i].keyClause()
+	}
+	return ""
+}
+
 func (l lock) neverExpires() bool {
 	return l.State == configfile.LeaseAbsent && l.Spec.Missing == specs.NeverExpires
 }
@@ -137,7 +153,7 @@ func (l lock) leaseCandidate() candidate {
 
 // isUnpinned reports whether c is a lease that a gate's pins do not have yet. The gate must then
 // check the same values as before, so such a lease takes the place of no other setting.
-func (c candidate) isUnpinned() bool { return c.byCall && c.in.pins != nil && !c.in.confirmed[c.Key] }
+func (c candidate) isUnpinned() bool { return c.byCall && c.in.gated && !c.in.confirmed[c.Key] }
 
 // isChosen reports whether the user has selected this very setting.
 func (v *view) isChosen(c candidate) bool {

@@ -22,6 +22,14 @@ func redisPy(text, want string) scenario     { return one("redis-py", "a.py", te
 func nodeRedlock(text, want string) scenario { return one("node-redlock", "a.ts", text, want) }
 func laravel(text, want string) scenario     { return one("laravel", "a.php", "<?php "+text, want) }
 
+func django(text, want string) scenario {
+	return redisPy("from django.core.cache import cache\n"+text, want)
+}
+
+func spring(text, want string) scenario {
+	return one("spring-redis", "A.java", "import org.springframework.integration.support.locks.*;\n"+text, want)
+}
+
 func redisson(text, want string) scenario {
 	return one("redisson", "A.java", "import org.redisson.api.*;\n"+text, want)
 }
@@ -37,6 +45,12 @@ var leaseCalls = []scenario{
 	one("redis", "a.py", "r.set(key, token, nx=1, ex=9)", "--ttl 9s"),
 	one("redis", "a.js", "r.set(key, token, {NX: exclusive, EX: 9})", "--ttl 9s"),
 	redisPy("r.lock(f("+strings.Repeat("a, ", 30)+"), 9)", "--ttl 9s"),
+
+	django("cache.lock('a', timeout=9)", "--ttl 9s | !caveat"),
+	django("cache.lock('a', 2, 9)", "--ttl 9s | !caveat"),
+	spring("DistributedLock l = find();\nl.lock(Duration.ofSeconds(9));", "--ttl 9s | without a lease gets that of its registry"),
+	spring("static final Duration TTL = Duration.ofSeconds(9);\nregistry.obtain(a).tryLock(WAIT, TTL);", "--ttl 9s"),
+	spring("find().tryLock(Duration.ZERO, Duration.ofSeconds(9));", "--ttl 9s"),
 
 	laravel("Cache::store('redis')->lock('a', seconds: 9);", "--ttl 9s"),
 	laravel("return [(new WithoutOverlapping($id))->releaseAfter(5)->expireAfter(60 * 3)->shared()];", "--ttl 180s"),
@@ -92,6 +106,8 @@ var callsWithoutLease = []scenario{
 	redisPy("from redis.asyncio import Redis\nasync def f(r: Redis):\n    r.lock('a')", "a.py:3: the lock in f"+never),
 	redisPy("import redis as kv\nclass A:\n    def __init__(self):\n        self.r = kv.from_url(u)\n    def f(self):\n        self.r.lock('a')", "a.py:6:"+never),
 	redisPy("from redis import lock\nlock.Lock(r, 'a')", "a.py:2:"+never),
+	django("LOCK_TIMEOUT = 60\ncache.lock('a', blocking_timeout=LOCK_TIMEOUT)", "a.py:3:"+never),
+	django("cache.lock('a', 9)", "a.py:2:"+never), // which is the key's version
 	laravel("use Illuminate\\Support\\Facades\\{Cache, DB};\nCache::lock('a')->get();", "a.php:2:"+never),
 	laravel("return \\Cache::lock('a', 0);", "a.php:1:"+never),
 	laravel("return [(new WithoutOverlapping('a'))->releaseAfter(60)];", "a.php:1:"+never),
@@ -103,6 +119,7 @@ var callsWithoutLease = []scenario{
 
 	// The file must show whose the receiver is.
 	redisPy("from app import redis\nredis.lock('a')", "a.py:2:"+mayNever),
+	redisPy("from app.cache import cache\ncache.lock('a')", "a.py:2:"+mayNever),
 	redisPy("from app import Redis\nRedis().lock('a')", "a.py:2:"+mayNever),
 	redisPy(pythonClient+"def f(r):\n    r.lock('a')", "a.py:4:"+mayNever),
 	redisPy(pythonClient+"if test:\n    r = Fake()\nr.lock('a')", "a.py:5:"+mayNever),
@@ -190,6 +207,10 @@ func TestCallsThatAreNoLock(t *testing.T) {
 		redisson("Lock l = new ReentrantLock();\nl.lock();", "A.java"+none),
 		redisson("helper.tryLock(key);", "A.java"+none),
 		one("redisson", "A.java", "l.lock();", "A.java"+none),
+		spring("registry.obtain(a).tryLock(9, TimeUnit.SECONDS);", "A.java"+none),
+		spring("TimeUnit U;\nregistry.obtain(a).tryLock(9, U);\nregistry.obtain(a).tryLock(9, p.getUnit());", "A.java"+none),
+		spring("service.lock(key);\nservice.tryLock(key, Duration.ofSeconds(9));", "A.java"+none),
+		one("spring-redis", "A.java", "DistributedLock mine;\nmine.lock(Duration.ofSeconds(9));", "A.java"+none),
 		redisPy("import portalocker\nportalocker.lock(file)", "a.py"+none),
 		redisPy("from threading import Lock\nLock(a, b)", "a.py"+none),
 		redisPy("class A:\n    def lock(self, name): pass\n    def f(self):\n        self.lock('a')", "a.py"+none),
@@ -362,6 +383,7 @@ func TestSeveralLocks(t *testing.T) {
 		{nodeRedlock("export const LOCK_DURATION = 2000\nredlock.acquire(keys, 9000)", "?a.ts:1: | may be the lease | --ttl 9000ms;"), "--ttl 2s"},
 
 		// A call that only the catalogue identifies never conflicts with a value that has the option's name.
+		{spring("new RedisLockRegistry(f, a, 60000).obtain(b)\n  .lock(Duration.ofSeconds(3));", "?A.java:3: | has a lease of 3s | --ttl 1m;"), "--ttl 3s"},
 		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "?a.go:1: | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), "--ttl 1s"},
 		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, config.TTL, nil)", "?a.go:1: | cannot compute | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), ""},
 		{one("shedlock-redis", "A.java", "@EnableSchedulerLock(defaultLockAtMostFor = \"10m\") // shedlock\nnew LockConfiguration(now, a, Duration.ofMinutes(1), least);", "?A.java:2: | --ttl 10m;"), "--ttl 1m"},
@@ -388,7 +410,7 @@ func TestSeveralLocks(t *testing.T) {
 // FuzzLockCalls checks that no call makes the reader panic, that a source points at its text, and
 // that the flags which a refusal names settle it.
 func FuzzLockCalls(f *testing.F) {
-	samples := slices.Concat(leaseCalls, callsWithoutLease, unreadUses, severalLeases)
+	samples := slices.Concat(leaseCalls, callsWithoutLease, unreadUses, severalLeases, keyedCalls, misusedCalls, uncoveredUses)
 	for i, s := range samples {
 		f.Add(uint(i), s.files[s.args], "f")
 	}

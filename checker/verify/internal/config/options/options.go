@@ -101,6 +101,8 @@ type Settings struct {
 	Vocabulary
 	// Timeout is the time after which ReadFiles starts no further file, unless it is zero.
 	Timeout time.Duration
+	// NeedsTakeoverTime makes ReadFiles fail with NoTakeoverTime, before an error that names a flag.
+	NeedsTakeoverTime bool
 
 	Echo []string // one line for each value that was translated
 	// Sources holds the values of files that are in effect.
@@ -109,6 +111,10 @@ type Settings struct {
 	Caveats []specs.Caveat
 	// LoopOptions holds the given options that [specs.Option.Loop] marks, and those whose value is Untested.
 	LoopOptions map[string]string
+	// Omissions holds the features in the files that the model does not cover.
+	Omissions []Omission
+	// NoTakeoverTime says why the model's takeover time is not that of the files' locks. It is usually nil.
+	NoTakeoverTime *report.SourceError
 
 	doubts     []doubt
 	otherLocks []Alternative // of the lock calls that the flags do not stand for

@@ -27,6 +27,7 @@ import (
 //     warn of others that may not be the deployed ones;
 //   - uncovered.go names the lock calls with another lease, and alternative.go lists those and what
 //     may be deployed instead, which a SAFE must cover too;
+//   - unmodelled.go refuses or names what the model does not cover in code;
 //   - remedy.go finds the flags that a refusal names, and lockchoice.go the selectors of single locks.
 //
 // These steps only guess what a program reads. In a gate, the pins of pins.go overrule them.
@@ -116,12 +117,17 @@ func (s *Settings) ReadFiles(given []File) error {
 	if s.Options != nil {
 		r.reportDefaults(unset)
 	}
+	r.noteUncheckedCode()
+	v.reportUnmodelled()
 	return v.reportLocks()
 }
 
 // readValues applies the files' values, or refuses them. It returns the options that keep their defaults.
 func (r *reader) readValues() (v *view, unset []specs.Option, err error) {
 	if v, err = r.agreedView(); err != nil {
+		return nil, nil, err
+	}
+	if err := v.rejectOtherLocks(); err != nil {
 		return nil, nil, err
 	}
 	if err := r.apply(v); err != nil {
@@ -230,6 +236,9 @@ func (r *reader) add(c candidate) *report.SourceError {
 	r.assign(m.flags, origin, true) // apply has ruled out conflicts
 	if !known {
 		r.addCaveat("assumed", fmt.Sprintf("%s is only a default, which a variable or flag can override. Give the deployed value with --%s.", origin, o.Name))
+	}
+	if key := r.keyOfLease(c); key != "" {
+		o.Note = strings.TrimPrefix(o.Note+"; "+key, "; ")
 	}
 	r.record(origin, o, m.value, m.flags, m.implied)
 	return nil
@@ -394,10 +403,6 @@ func (r *reader) reportDefaults(unset []specs.Option) {
 	for _, f := range r.files {
 		if f.Include > 0 {
 			r.addCaveat("assumed", fmt.Sprintf("%s:%d includes settings that were not followed. The result assumes that they do not set %s.", f.name, f.Include, phrase.Or(missing)))
-		} else if slices.ContainsFunc(r.locks, func(l lock) bool { return l.in == f }) {
-			r.Echo = append(r.Echo, f.name+" is code, of which only the lock calls and the values beside an option's name are read")
-		} else if f.Code {
-			r.Echo = append(r.Echo, f.name+" is code, of which only the values beside an option's name are read")
 		}
 	}
 }

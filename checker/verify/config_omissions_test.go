@@ -1,0 +1,54 @@
+package verify
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/specs"
+)
+
+// warnsOf reports whether the plan of a request with some code has a warning about a name.
+func warnsOf(t *testing.T, product, name string, beside []string, req Request) bool {
+	t.Helper()
+	target, err := Library(product)
+	if err != nil {
+		t.Fatal(err)
+	}
+	lease := specs.Entry{Name: product}.Options()[0].Name
+	req.Params = subject.Merged(req.Params, map[string]string{lease: "20s"})
+	req.ConfigFiles = []ConfigFile{{Name: "a.go", Text: []byte(strings.Join(beside, "\n") + "\nf(" + name + "())"), Pins: map[string]bool{}}}
+	p, err := target.Plan(req)
+	if err != nil {
+		t.Fatalf("%s with %s: %v", product, name, err)
+	}
+	warnings := p.Request.Caveats.Of(report.CaveatConfig).Warnings()
+	return slices.ContainsFunc(warnings, func(c report.Caveat) bool { return strings.Contains(c.Text, name) })
+}
+
+func TestUncoveredNameWarnsOnlyTheChecksThatItAffects(t *testing.T) {
+	checks := map[specs.Guarantee]Request{
+		specs.Safety:       {Pause: "1s"},
+		specs.Recovery:     {Faults: "partition", Properties: []string{"recoverable"}},
+		specs.TakeoverTime: {MaxFailover: "1h"},
+	}
+	for _, feature := range specs.AllUncovered() {
+		product, name := feature.Entries[len(feature.Entries)-1], feature.Names[0]
+		for guarantee, req := range checks {
+			if got := warnsOf(t, product, name, feature.Beside, req); got != (guarantee == feature.Affects) {
+				t.Errorf("%s affects %s, but a check of %s warns: %v", name, feature.Affects, guarantee, got)
+			}
+		}
+		if feature.Flag == "" {
+			continue
+		}
+		req := checks[feature.Affects]
+		req.Params = map[string]string{feature.Flag: cmp.Or(feature.Value, "1s")}
+		if warnsOf(t, product, name, feature.Beside, req) {
+			t.Errorf("%s still warns with --%s", name, feature.Flag)
+		}
+	}
+}

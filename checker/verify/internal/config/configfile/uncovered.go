@@ -1,0 +1,46 @@
+package configfile
+
+import (
+	"slices"
+	"sync"
+
+	"lockcheck/specs"
+)
+
+// An UncoveredUse is a place in code with the name of a feature that a product's model does not cover.
+type UncoveredUse struct {
+	*specs.Uncovered
+	Name   string
+	Line   int
+	Holder string // see [LockCall]
+}
+
+var uncoveredByName = sync.OnceValue(func() map[string][]*specs.Uncovered {
+	byName := map[string][]*specs.Uncovered{}
+	for _, feature := range specs.AllUncovered() {
+		for _, name := range feature.Names {
+			byName[name] = append(byName[name], feature)
+		}
+	}
+	return byName
+})
+
+// addUncoveredUses collects the calls and options that have such a name. An import alone does not count.
+func (f *lockFinder) addUncoveredUses() {
+	for i, t := range f.tokens {
+		if !t.isName() || f.imports.tokens[i] {
+			continue
+		}
+		for _, feature := range uncoveredByName()[t.text] {
+			isCallOrOption := f.at(i+1).is("(", ":", "=", ",", "}")
+			if isCallOrOption && (len(feature.Beside) == 0 || f.hasName(feature.Beside...)) {
+				f.Uncovered = append(f.Uncovered, UncoveredUse{feature, t.text, t.line, f.holderOf(i)})
+			}
+		}
+	}
+}
+
+// hasName reports whether the code has one of the names, outside its strings and comments.
+func (f *lockFinder) hasName(names ...string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return f.tokensByName()[name] != nil })
+}

@@ -1,0 +1,218 @@
+package options
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/specs"
+)
+
+func TestKeyIsShownBesideTheLease(t *testing.T) {
+	const noKey = " | !its key"
+	for _, s := range keyedCalls {
+		s.check(t)
+	}
+	for _, s := range []scenario{
+		one("redis", "a.py", "r.set(key, 'hunter2', nx=True, ex=9)", "--ttl 9s"+noKey),
+		one("redis", "a.py", "r.set(os.getenv('K', 'hunter2'), t, nx=True, ex=9)", "--ttl 9s"+noKey),
+		one("redis", "a.py", "r.set(f'{a}{b}', t, nx=True, ex=9)", "--ttl 9s"+noKey),
+		one("redis", "a.py", "a = b + a\nb = a\nr.set(a, t, nx=True, ex=9)", "--ttl 9s"+noKey),
+		nodeRedlock("redlock.acquire([], 9000)", "--ttl 9000ms"+noKey),
+	} {
+		s.check(t)
+	}
+}
+
+// keyedCalls has each way to write a key. No scenario may show hunter2.
+var keyedCalls = []scenario{
+	one("redis", "a.py", `r.set(f"seen:{event.id}", "hunter2", nx=True, ex=9)`, "--ttl 9s | is --ttl 9s; its key is seen:*"),
+	one("redis", "a.py", `r.set(value="hunter2", name="job", nx=True, ex=9)`, "--ttl 9s | its key is job"),
+	one("redis", "a.py", "key = 'a:%s:b' % id\nr.set(key, t, nx=True, ex=9)", "--ttl 9s | its key is a:*:b"),
+	one("redis", "a.py", "r.execute_command('SET', 'job', 'hunter2', 'NX', 'EX', 9)", "--ttl 9s | its key is job"),
+	one("redis", "a.py", "r.set('redis://me:hunter2@host/job', t, nx=True, ex=9)", "--ttl 9s | @host/job"),
+	one("redis", "a.py", "r.set('"+strings.Repeat("é", 99)+"', t, nx=True, ex=9)", "--ttl 9s | is "+strings.Repeat("é", 60)+"*"),
+	one("redis", "a.js", "const P = 'job:'\nr.set(P + id + ':run', 'hunter2', 'EX', 9, 'NX')", "--ttl 9s | its key is job:*:run"),
+	one("redis", "a.js", "r.set(`job:${sign({id}, 'hunter2')}`, t, 'EX', 9, 'NX')", "--ttl 9s | its key is job:*"),
+	one("redis", "a.js", "r.sendCommand(['SET', 'job', 'hunter2', 'NX', 'EX', '9'])", "--ttl 9s | its key is job"),
+	one("redis", "a.go", `r.SetNX(ctx, fmt.Sprintf("job:%d", id), "hunter2", 9*time.Second)`, "--ttl 9s | its key is job:*"),
+	one("redis", "a.go", "import \"github.com/go-redis/redis\"\nr.SetNX(\"job\", \"hunter2\", time.Minute)", "--ttl 1m | its key is job"),
+	one("redis", "a.go", `r.SetArgs(ctx, "job", "hunter2", redis.SetArgs{Mode: "NX", TTL: time.Minute})`, "--ttl 1m | its key is job"),
+	one("redis", "a.go", `r.Do(ctx, "SET", "job", "hunter2", "NX", "EX", 9)`, "--ttl 9s | its key is job"),
+	one("redislock", "a.go", `l.ObtainMulti(ctx, []string{"job", b}, time.Minute, nil)`, "--ttl 1m | its key is job"),
+	one("redsync", "a.go", `rs.NewMutex("a job", redsync.WithExpiry(time.Minute))`, `--ttl 1m | its key is "a job"`),
+	one("redlock-rb", "a.rb", `m.lock("job:#{id}", 9000)`, "--ttl 9s | its key is job:*"),
+	nodeRedlock("redlock.acquire([`job:${id}`], 9000)", "--ttl 9000ms | its key is job:*"),
+	laravel(`Cache::lock("job:$id:" . $part, 9, 'hunter2');`, "--ttl 9s | its key is job:*:*"),
+	redisPy("from redis.lock import Lock\nLock(r, 'job', 9)", "--ttl 9s | its key is job"),
+	redisPy("r.lock('a', 5)\nr.lock('b', 9)", "?a.py:2: this lock has a lease of 9s; its key is b. | its key is a"),
+}
+
+const (
+	nodeRedis = "import {createClient} from 'redis'\nconst r = createClient()\n"
+	connected = nodeRedis + "await r.connect()\n"
+)
+
+// misusedCalls has the calls that are not the modelled lock, and their correct neighbours.
+var misusedCalls = func() []scenario {
+	const (
+		ignored      = " | node-redis ignores since version 4, which connect() shows | !--"
+		maybeIgnored = " | node-redis ignores since version 4. | --ttl 9s"
+		shared       = " | has a constant Token | !--"
+	)
+	js := func(text, want string) scenario { return one("redis", "a.js", text, want) }
+	obtain := func(before, options, want string) scenario {
+		return one("redislock", "a.go", before+"\nl.Obtain(ctx, key, time.Minute, "+options+") // redislock", want)
+	}
+	return []scenario{
+		js(connected+"r.set(k, t, 'NX', 'EX', 9)", "a.js:4:"+ignored),
+		js(connected+"r.set(k, t, 'NX', 'EX', limit())", "a.js:4:"+ignored),
+		js(connected+"r.set(k, t, ['NX', 'EX', 9])", "a.js:4:"+ignored),
+		js(connected+"r.set(k, t, {nx: true, ex: 9})", "a.js:4:"+ignored),
+		js(connected+"r.set(k, t, {EX: 9}, {NX: true})", "a.js:4:"+ignored),
+		js("const redis = require('redis')\nconst r = await redis.createClient().on('error', f).connect()\nr.set(k, t, 'NX', 'EX', 9)", "a.js:3:"+ignored),
+		js(nodeRedis+"r.set(k, t, 'NX', 'EX', 9)", "?a.js:3:"+maybeIgnored),
+		js(nodeRedis+"db.connect()\nr.set(k, t, 'NX', 'EX', 9)", "?a.js:4:"+maybeIgnored),
+		js(strings.Replace(connected, "()", "({legacyMode: true})", 1)+"r.set(k, t, 'NX', 'EX', 9)", "?a.js:4:"+maybeIgnored),
+		js(connected+"function f(other) { other.set(k, t, 'NX', 'EX', 9) }", "?a.js:4:"+maybeIgnored),
+		js(connected+"r.set(k, t, {NX: true, EX: 9})", "--ttl 9s | !caveat"),
+		js(connected+"r.set(commandOptions({isolated: true}), k, t, {NX: true, EX: 9})", "--ttl 9s | !caveat"),
+		js(connected+"r.set(k, t, {condition: 'NX', expiration: {type: 'EX', value: 9}})", "--ttl 9s | !caveat"),
+		js(connected+"r.sendCommand(['SET', k, t, 'NX', 'EX', '9'])", "--ttl 9s | !caveat"),
+		js(nodeClient+"await r.connect()\nr.set(k, t, 'NX', 'EX', 9)", "--ttl 9s | !caveat"),
+		js(connected+"import Redis from 'ioredis'\nnew Redis().set(k, t, 'NX', 'EX', 9)", "--ttl 9s | !caveat"),
+		js("r.set(k, 'constant', 'NX', 'EX', 9)", "--ttl 9s | !caveat"),
+		one("redis", "a.js#b", connected+"function a() {\n  r.set(k, t, 'NX', 'EX', 5)\n}\nfunction b() {\n  r.set(k, t, {NX: true, EX: 9})\n}", "--ttl 9s | !caveat"),
+
+		obtain("", `&redislock.Options{Token: "hunter2"}`, "a.go:2:"+shared),
+		obtain(`const owner = "hunter2"`, `&redislock.Options{Token: owner, Metadata: host}`, "a.go:2:"+shared),
+		obtain(`o := &redislock.Options{Token: "hunter2"}`, "o", "a.go:2:"+shared),
+		obtain(`o := &redislock.Options{Token: "hunter2"}; o.Token = random()`, "o", "--ttl 1m"),
+		obtain("", `&redislock.Options{Token: ""}`, "--ttl 1m | !caveat"),
+		obtain("", `&redislock.Options{Token: "job-" + random()}`, "--ttl 1m | !caveat"),
+		obtain("", `&redislock.Options{Metadata: "hunter2"}`, "--ttl 1m | !caveat"),
+	}
+}()
+
+func TestCallsThatAreNotTheModelledLock(t *testing.T) {
+	for _, s := range misusedCalls {
+		s.check(t)
+		if !strings.HasPrefix(s.want, "a.") {
+			continue
+		}
+		lease := specs.Entry{Name: s.product}.Options()[0].Name
+		if err := s.readWith([]string{lease}); err == nil {
+			t.Errorf("%q: --%s lifts the refusal", s.files, lease)
+		}
+	}
+}
+
+// readGiven reads a scenario's files with a flag for the lease, so that they need none.
+func (s scenario) readGiven(t *testing.T) *Settings {
+	t.Helper()
+	name, selector, _ := strings.Cut(s.args, "#")
+	options := specs.Entry{Name: s.product}.Options()
+	settings, _ := Vocabulary{Options: options, product: s.product}.Translate(map[string]string{options[0].Name: "9s"})
+	if err := settings.ReadFiles([]File{{Name: name, Text: []byte(s.files[name]), Selector: selector}}); err != nil {
+		t.Fatalf("%q: %v", s.files, err)
+	}
+	return settings
+}
+
+const fairAndPlain = `import org.redisson.api.*;
+class A {
+  void fair() {
+    RLock l = client.getFairLock(a);
+    l.lock(9, SECONDS);
+  }
+  void plain() {
+    RLock l = client.getLock(a);
+    l.lock(9, SECONDS);
+  }
+}`
+
+func TestLocksWithoutTakeoverTime(t *testing.T) {
+	const fair, twoSteps = "getFairLock creates a fair lock", "in a second command"
+	for _, s := range []scenario{
+		redisson("client.getFairLock(a).lock();", fair),
+		redisson("client.getFairLock(a).withLock { work() }", fair),
+		redisson("class A {\n  RLock l;\n  A() {\n    this.l = client.getFairLock(a);\n  }\n  void f() {\n    l.tryLock(1, 9, SECONDS);\n  }\n}", fair),
+		one("redisson", "A.java", fairAndPlain, "A.java:5: the lock in fair"),
+		one("redisson", "A.java#plain", fairAndPlain, ""),
+		redisson("void f() {\n  RLock l = client.getFairLock(a);\n  if (b) l = client.getLock(a);\n  l.lock();\n}", ""),
+		redisson("client.getFairLock(a).isLocked();\nclient.getLock(b).lock();", ""),
+
+		one("redis", "a.py", pythonClient+"if r.setnx(k, t):\n    r.expire(k, 9)", twoSteps+", on line 4"),
+		one("redis", "a.py", "r.eval(release)\nr.set(k, t, nx=True)\nr.pexpire(k, 9)", twoSteps+", on line 3"),
+		one("redis", "a.go", goClient+"r.SetNX(ctx, k, t, 0)\nr.Expire(ctx, k, ttl)", twoSteps),
+		one("redis", "a.py", pythonClient+"r.setnx(k, t)\nr.eval(script)", ""),
+		one("redis", "a.py", pythonClient+"r.setnx(counter, 0)\nr.expire(counter, 5)\nr.set(k, t, nx=True, ex=9)", ""),
+		one("redis", "a.py", pythonClient+"r.set(k, t, nx=True, ex=9)\nr.expire(k, 9)", ""),
+	} {
+		reason := s.readGiven(t).NoTakeoverTime
+		if (reason == nil) != (s.want == "") || reason != nil && !strings.Contains(reason.Error(), s.want) {
+			t.Errorf("%q: got %v, want %q", s.files, reason, s.want)
+		}
+	}
+}
+
+// uncoveredUses has each feature of the catalogue. Its want is the start of the warning.
+var uncoveredUses = []scenario{
+	redisson("RLock of() {\n  return client.getFairLock(a);\n}", "A.java:3: getFairLock creates a fair lock"),
+	redisson("client.getSpinLock(a).lock();", "A.java:2: getSpinLock"),
+	redisson("client.getReadWriteLock(a).readLock().lock();", "A.java:2: readLock"),
+	redisson("import org.redisson.RedissonRedLock;\nnew RedissonRedLock(a, b).lock();", "A.java:3: RedissonRedLock"),
+	one("spring-redis", "A.java", "registry.setRenewalTaskScheduler(s);", "A.java:1: setRenewalTaskScheduler"),
+	one("spring-redis", "A.kt", "registry.setIdleBetweenTries(d)", "A.kt:1: setIdleBetweenTries"),
+	one("redislock", "a.go", "o := redislock.Options{RetryStrategy: redislock.LinearBackoff(d)}", "a.go:1: LinearBackoff"),
+	laravel("Cache::lock('a', 9)->betweenBlockedAttemptsSleepFor(900)->block(5);", "a.php:1: betweenBlockedAttemptsSleepFor"),
+	one("symfony", "a.php", "<?php $lock->acquireRead();", "a.php:1: acquireRead"),
+	one("redsync", "a.go", "f(redsync.WithRetryDelay(d))\nf(redsync.WithRetryDelayFunc(g))", "a.go:1: WithRetryDelay "),
+	one("redsync", "a.go", "f(redsync.WithSetNXOnExtend())", "a.go:1: WithSetNXOnExtend"),
+	one("redsync", "a.go", "f(redsync.WithDriftFactor(0))", "a.go:1: WithDriftFactor"),
+	one("redsync", "a.go", "f(redsync.WithTimeoutFactor(1))", "a.go:1: WithTimeoutFactor"),
+	nodeRedlock("new Redlock(clients, {retryDelay: 5000})", "a.ts:1: retryDelay"),
+	one("redlock-rb", "a.rb", "Redlock::Client.new(urls, :retry_jitter => 900)", "a.rb:1: retry_jitter"),
+	one("curator", "A.java", "new InterProcessReadWriteLock(c, p).readLock().acquire();", "A.java:1: readLock"),
+	one("kazoo", "a.py", "zk.ReadLock(path)", "a.py:1: ReadLock"),
+}
+
+func TestUncoveredNames(t *testing.T) {
+	var found []*specs.Uncovered
+	for _, s := range uncoveredUses {
+		omissions := s.readGiven(t).Omissions
+		if len(omissions) != 1 || !strings.HasPrefix(omissions[0].Caveat.Text, s.want) {
+			t.Fatalf("%q: got %v, want %s", s.files, omissions, s.want)
+		}
+		found = append(found, omissions[0].Uncovered)
+	}
+	for _, feature := range specs.AllUncovered() {
+		if !slices.Contains(found, feature) {
+			t.Errorf("no sample has %v of %v", feature.Names, feature.Entries)
+		}
+	}
+
+	for _, s := range []scenario{
+		redisson("new ReentrantReadWriteLock().readLock().lock();", "another library's"),
+		nodeRedlock("http({retryDelay: 5000})", "another library's"),
+		redisson("// getFairLock(a)\nlog(\"getFairLock(a)\");", "no code"),
+		redisson("f(redsync.WithRetryDelay(d));", "another product's"),
+		one("redisson", "A.java#plain", fairAndPlain, "not selected"),
+		one("redisson", "A.java", fairAndPlain, "refused instead"),
+	} {
+		if omissions := s.readGiven(t).Omissions; omissions != nil {
+			t.Errorf("%q: got %v, but the name is %s", s.files, omissions, s.want)
+		}
+	}
+}
+
+func TestOnlyCodeIsCalledUnchecked(t *testing.T) {
+	for args, want := range map[string]int{"a.py": 1, "a.py b.py c.yml": 1, "c.yml": 0} {
+		s := scenario{"redis-py", map[string]string{"a.py": "r.lock('a', 9)", "b.py": "x = 1", "c.yml": "lock_timeout: 9"}, args, ""}
+		settings, err := s.read(strings.Fields(args))
+		notes := slices.DeleteFunc(settings.Caveats, func(c specs.Caveat) bool { return c.Kind != "code" })
+		if err != nil || len(notes) != want || want > 0 && strings.Contains(notes[0].Text, "c.yml") {
+			t.Errorf("%s: got %v, %v", args, notes, err)
+		}
+	}
+}

@@ -1,0 +1,82 @@
+# The names in a program that its product's model does not cover; see Uncovered in uncovered.go.
+# A name counts anywhere in a file, so list no common word.
+
+- entries: [redisson, redisson-fenced]
+  source: redisson/redisson api/RedissonClient.java, api/LockOptions.java and config/Config.java
+  uncovered:
+    - names: [getFairLock]
+      does: creates a fair lock, in whose queue a dead waiter can block the others for 5 minutes
+      affects: takeover
+      refused: true
+      advice: Do not rely on the takeover time for that lock.
+    - names: [getSpinLock]
+      does: creates a lock whose waiters sleep between attempts
+      affects: takeover
+      advice: &add-delay Add the longest sleep to the takeover time.
+    - &read-lock
+      names: [readLock]
+      beside: [RReadWriteLock, getReadWriteLock]
+      does: gives a lock that several clients can hold at once
+      affects: safety
+      advice: Write only under the exclusive lock.
+    - names: [getMultiLock, getRedLock, RedissonMultiLock, RedissonRedLock]
+      does: combines several locks
+      affects: safety
+      advice: For a lock on a majority of servers, check redlock.
+
+- entries: [spring-redis]
+  source: spring-projects/spring-integration RedisLockRegistry.java
+  uncovered:
+    - names: [setRenewalTaskScheduler]
+      does: keeps renewing a lock whose unlock() has failed
+      affects: recovery
+      flag: renewal
+      value: checked
+    - &retry-delay
+      names: [setIdleBetweenTries]
+      does: changes how long a waiter sleeps between attempts
+      affects: takeover
+      advice: *add-delay
+
+- entries: [redislock]
+  source: bsm/redislock redislock.go
+  uncovered:
+    - {<<: *retry-delay, names: [LinearBackoff, ExponentialBackoff], beside: [RetryStrategy]}
+
+- entries: [laravel]
+  source: laravel/framework src/Illuminate/Cache/Lock.php
+  uncovered:
+    - {<<: *retry-delay, names: [betweenBlockedAttemptsSleepFor]}
+
+- entries: [symfony]
+  source: symfony/symfony src/Symfony/Component/Lock/SharedLockInterface.php
+  uncovered:
+    - {<<: *read-lock, names: [acquireRead], beside: []}
+
+- entries: [redsync]
+  source: go-redsync/redsync redsync.go
+  uncovered:
+    - {<<: *retry-delay, names: [WithRetryDelay, WithRetryDelayFunc]}
+    - {names: [WithSetNXOnExtend], does: lets Extend set a key that has expired, affects: safety, flag: extend, value: reacquire}
+    - {names: [WithDriftFactor], does: changes the margin for clock drift, affects: safety, flag: margin}
+    - {names: [WithTimeoutFactor], does: changes how long an attempt waits for a node, affects: safety, flag: max-wait}
+
+- entries: [node-redlock]
+  source: mike-marcacci/node-redlock src/index.ts
+  uncovered:
+    - {<<: *retry-delay, names: [retryDelay, retryJitter], beside: [Redlock]}
+
+- entries: [redlock-rb]
+  source: leandromoreira/redlock-rb lib/redlock/client.rb
+  uncovered:
+    - {<<: *retry-delay, names: [retry_delay, retry_jitter], beside: [Redlock]}
+
+- entries: [zookeeper, curator]
+  source: apache/curator recipes/locks/InterProcessReadWriteLock.java
+  uncovered:
+    - {<<: *read-lock, beside: [InterProcessReadWriteLock]}
+
+- entries: [kazoo]
+  source: python-zk/kazoo kazoo/recipe/lock.py
+  uncovered:
+    - {<<: *read-lock, names: [ReadLock], beside: []}
