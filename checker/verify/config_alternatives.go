@@ -48,7 +48,7 @@ func (a *configAlternatives) Settle(req Request) (Request, error) {
 	if req.MaxFailover != "" && a.noTakeoverTime != nil {
 		return req, a.blame(a.noTakeoverTime)
 	}
-	req = a.withOmissions(req, req.MaxFailover != "")
+	req = a.withOmissions(req, withoutTakeoverTime)
 
 	failing, verdict, passing := a.firstFailing(req)
 	if failing != nil {

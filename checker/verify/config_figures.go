@@ -17,7 +17,7 @@ import (
 // forWeakest runs an analysis for each set of known values that p's config files may stand for.
 // holdsFor reports whether what one result calls safe is safe in another too. If it is not, the
 // outcome is that of [Settle]: an error, or the result for the other lock.
-func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(claimed, other *T) bool) (*T, error) {
+func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(claimed, other *T) bool, scope takeoverScope) (*T, error) {
 	if p.unsettled == nil {
 		return analyse(p)
 	}
@@ -25,8 +25,7 @@ func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(c
 	alternatives := req.Unsettled.(*configAlternatives) // only Read sets it
 	req.Unsettled = nil
 	req.Limits, req.Progress = p.Request.Limits, p.Request.Progress
-	_, hasTakeoverTime := any(new(T)).(*report.Tolerances)
-	req = alternatives.withOmissions(req, hasTakeoverTime)
+	req = alternatives.withOmissions(req, scope)
 
 	first, err := p.Target.Plan(req)
 	if err != nil {

@@ -11,9 +11,16 @@ import (
 // Source code may use a feature that the model does not cover, such as a retry delay. Most checks
 // hold whatever that feature does, so this file warns only those that it affects.
 
-// withOmissions returns req with the warnings for its check. hasTakeoverTime says that the result
-// will state one.
-func (a *configAlternatives) withOmissions(req Request, hasTakeoverTime bool) Request {
+// A takeoverScope says whether a result states a takeover time even without --max-failover.
+type takeoverScope bool
+
+const (
+	withTakeoverTime    takeoverScope = true
+	withoutTakeoverTime takeoverScope = false
+)
+
+// withOmissions returns req with the warnings for its check.
+func (a *configAlternatives) withOmissions(req Request, scope takeoverScope) Request {
 	if a.noTakeoverTime != nil {
 		req.NoTakeoverTime = a.noTakeoverTime.Error()
 	}
@@ -25,6 +32,7 @@ func (a *configAlternatives) withOmissions(req Request, hasTakeoverTime bool) Re
 		return req
 	}
 
+	hasTakeoverTime := scope == withTakeoverTime || req.MaxFailover != ""
 	var warnings []specs.Caveat
 	for _, omission := range a.omissions {
 		isAsked := omission.Affects == specs.TakeoverTime && hasTakeoverTime || p.searchesFor(omission.Affects)

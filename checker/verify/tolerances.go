@@ -24,7 +24,7 @@ import (
 // [Plan.Threshold] and [Plan.Map].
 func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 	analyse := func(lock *Plan) (*report.Tolerances, error) { return lock.tolerances(ctx) }
-	return forWeakest(p, analyse, headlineHolds)
+	return forWeakest(p, analyse, headlineHolds, withTakeoverTime)
 }
 
 func (p *Plan) tolerances(ctx context.Context) (*report.Tolerances, error) {
@@ -56,7 +56,7 @@ func (p *Plan) tolerances(ctx context.Context) (*report.Tolerances, error) {
 // repair that a check with the same flags gives.
 func (p *Plan) AdvisedTolerances(ctx context.Context) (*report.Tolerances, error) {
 	analyse := func(lock *Plan) (*report.Tolerances, error) { return lock.advisedTolerances(ctx) }
-	return forWeakest(p, analyse, headlineHolds)
+	return forWeakest(p, analyse, headlineHolds, withTakeoverTime)
 }
 
 func (p *Plan) advisedTolerances(ctx context.Context) (*report.Tolerances, error) {
@@ -122,7 +122,7 @@ type Range struct {
 // otherwise checks every value.
 func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
 	analyse := func(lock *Plan) (*report.Threshold, error) { return lock.threshold(ctx, r) }
-	return forWeakest(p, analyse, safeStretchesHold)
+	return forWeakest(p, analyse, safeStretchesHold, withoutTakeoverTime)
 }
 
 func (p *Plan) threshold(ctx context.Context, r Range) (*report.Threshold, error) {
@@ -161,7 +161,7 @@ type Grid struct {
 // verdict is provably monotone, it checks only the cells near the border.
 func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
 	analyse := func(lock *Plan) (*report.Map, error) { return lock.mapGrid(ctx, g) }
-	return forWeakest(p, analyse, safeCellsHold)
+	return forWeakest(p, analyse, safeCellsHold, withoutTakeoverTime)
 }
 
 func (p *Plan) mapGrid(ctx context.Context, g Grid) (*report.Map, error) {

@@ -63,18 +63,18 @@ func (l lock) name() string {
 	return "this lock"
 }
 
-// keyClause returns the words for the key that it locks, or "".
-func (l lock) keyClause() string {
+// shownKey returns the key that it locks, as a message writes it, or "".
+func (l lock) shownKey() string {
 	if l.LockKey == "" {
 		return ""
 	}
-	return "its key is " + phrase.Quote(withoutSecret(l.LockKey))
+	return phrase.Quote(withoutSecret(l.LockKey))
 }
 
-// keyOfLease returns the [lock.keyClause] of the lock whose lease c is, or "".
+// keyOfLease returns the [lock.shownKey] of the lock whose lease c is, or "".
 func (r *reader) keyOfLease(c candidate) string {
 	if i := slices.IndexFunc(r.locks, func(l lock) bool { return l.key == c.Key }); i >= 0 {
-		return r.locks[i].keyClause()
+		return r.locks[i].shownKey()
 	}
 	return ""
 }

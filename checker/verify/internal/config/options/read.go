@@ -238,7 +238,7 @@ func (r *reader) add(c candidate) *report.SourceError {
 		r.addCaveat("assumed", fmt.Sprintf("%s is only a default, which a variable or flag can override. Give the deployed value with --%s.", origin, o.Name))
 	}
 	if key := r.keyOfLease(c); key != "" {
-		o.Note = strings.TrimPrefix(o.Note+"; "+key, "; ")
+		o.Note = strings.TrimPrefix(o.Note+"; its key is "+key, "; ")
 	}
 	r.record(origin, o, m.value, m.flags, m.implied)
 	return nil

@@ -33,7 +33,7 @@ func (r *reader) noteUncheckedCode() {
 	if names == nil {
 		return
 	}
-	clause := "you use the lock correctly: only the listed settings were read from " + phrase.And(names) + ", and the code was not checked"
+	clause := "you use the lock correctly: only the listed settings were read from " + phrase.And(names) + ", and the code is not checked"
 	r.Caveats = append(r.Caveats, specs.Caveat{Kind: string(report.CaveatCode), Text: "This assumes that " + clause + ".", Brief: clause})
 }
 

@@ -45,7 +45,7 @@ var keyedCalls = []scenario{
 	nodeRedlock("redlock.acquire([`job:${id}`], 9000)", "--ttl 9000ms | its key is job:*"),
 	laravel(`Cache::lock("job:$id:" . $part, 9, 'hunter2');`, "--ttl 9s | its key is job:*:*"),
 	redisPy("from redis.lock import Lock\nLock(r, 'job', 9)", "--ttl 9s | its key is job"),
-	redisPy("r.lock('a', 5)\nr.lock('b', 9)", "?a.py:2: this lock has a lease of 9s; its key is b. | its key is a"),
+	redisPy("r.lock('a', 5)\nr.lock('b', 9)", "?a.py:2: this lock has a lease of 9s. | Its key is b. | its key is a"),
 }
 
 const (
