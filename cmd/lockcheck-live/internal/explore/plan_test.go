@@ -55,6 +55,17 @@ func TestPlan(t *testing.T) {
 	}
 }
 
+// A refusal lasts no longer than a partition, so the number of schedules bounds what it costs.
+func TestRefusalsAddAtMostAQuarterToATestOfOneServer(t *testing.T) {
+	for _, traits := range []Traits{{}, {Explicit: true}, {Background: true, Tokens: true}} {
+		all := planner(1, traits, DefaultFaults...).plan()
+		others := slices.DeleteFunc(slices.Clone(all), func(s Schedule) bool { return s.fault == refuse })
+		if refusals := len(all) - len(others); refusals == 0 || 4*refusals > len(others) {
+			t.Errorf("%+v: %d refusals beside %d other schedules", traits, refusals, len(others))
+		}
+	}
+}
+
 func TestDelayThatTimesOutIsShortened(t *testing.T) {
 	const ms = time.Millisecond
 	for _, c := range []struct {
