@@ -9,7 +9,7 @@
 // It then warns about loops that CMurphi runs differently (loop.go).
 //
 // The checks share conservative dataflow analyses: what code reads and writes
-// (access.go, effect.go), what may be undefined (defined.go, start.go, fact.go,
-// kill.go), the ranges of numbers (interval.go, narrow.go), and where code may fail
-// at run time (failure.go).
+// (access.go, effect.go), what may be undefined (defined.go, local.go, start.go,
+// fact.go, kill.go), the ranges of numbers (interval.go, narrow.go), and where code
+// may fail at run time (failure.go).
 package analysis

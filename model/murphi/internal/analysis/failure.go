@@ -12,6 +12,9 @@ type failure struct {
 	at     syntax.Node
 	reason string
 	always bool // evaluated whenever the expression asked about is
+	// For an undefined value, read is the expression that reads it, which may be in a callee of at.
+	read   syntax.Expr
+	origin *origin
 }
 
 // failureWalker finds possible run-time errors. Its methods pass along facts: the
@@ -49,7 +52,10 @@ func (w *failureWalker) first() *failure {
 }
 
 func (w *failureWalker) record(at syntax.Node, always bool, why string) {
-	d := failure{at, why, always}
+	w.add(failure{at: at, reason: why, always: always})
+}
+
+func (w *failureWalker) add(d failure) {
 	w.found = append(w.found, d)
 	if w.onFailure != nil {
 		w.onFailure(d, w.inHistory)
@@ -64,8 +70,9 @@ func (w *failureWalker) expr(e syntax.Expr, facts []syntax.Expr, always bool) {
 		if w.onlyFacts || !e.Of().Simple() || w.an.defined.untracked(e) {
 			return
 		}
-		if p, _ := locationOf(e); w.an.defined.maybeUndefined[p] && !w.an.known(facts, e) {
-			w.record(e, always, syntax.PrintExpr(e)+" may be undefined")
+		if p, _ := locationOf(e); w.an.defined.maybeUndefined[p] != nil && !w.an.known(facts, e) {
+			reason := syntax.PrintExpr(e) + " may be undefined"
+			w.add(failure{at: e, reason: reason, always: always, read: e, origin: w.an.defined.maybeUndefined[p]})
 		}
 	case *syntax.IsUndefined:
 		w.indexes(x.X, facts, always)
@@ -199,6 +206,27 @@ func (w *failureWalker) call(at syntax.Node, f *syntax.Func, args []syntax.Expr,
 		if w.onFailure != nil && !f.Pure && d.at != syntax.Node(f) {
 			return // its own statements are reported separately
 		}
-		w.record(at, always, "in "+f.Name+": "+d.reason)
+		w.add(failure{at: at, reason: "in " + f.Name + ": " + d.reason, always: always, read: d.read, origin: d.origin})
 	}
+}
+
+// refuseAtOrigin reports an error where the model's own file makes a value undefined that an included
+// part reads, because users cannot add a test to the part. It does so once for each place. It returns
+// false, and reports nothing, for any other failure.
+func (an *analyzer) refuseAtOrigin(d failure) bool {
+	if d.origin == nil {
+		return false
+	}
+	own := an.model.Sources[0].Name
+	place, read := d.origin.at.Place(), d.read.Place().Start
+	if place.Start.File != own || read.File == own {
+		return false
+	}
+
+	isSameError := func(earlier syntax.Diagnostic) bool { return earlier.Span == place && earlier.Severity == syntax.Error }
+	if !slices.ContainsFunc(an.Diagnostics, isSameError) {
+		an.Errorf(d.origin.at, "undefined", "give it a value, as `clear` does",
+			"%s, but the value can reach %s:%d, which needs it to be defined", d.origin.what, read.File, read.Line)
+	}
+	return true
 }

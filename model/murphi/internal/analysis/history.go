@@ -35,6 +35,9 @@ func (an *analyzer) checkHistory() {
 		return
 	}
 	for _, d := range an.narrowed().historyFailures() {
+		if an.refuseAtOrigin(d) {
+			continue
+		}
 		an.Errorf(d.at, "history", "guard it with a direct test, such as `if n < MAX` or `if !isundefined(x)`",
 			"an update of a history variable must not fail: %s", d.reason)
 	}

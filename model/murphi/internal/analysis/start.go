@@ -19,12 +19,13 @@ func (an *analyzer) followStart(r *syntax.Rule) {
 }
 
 // unset returns the locations of the state that may not have been set yet.
-func (w *initWalker) unset() map[location]bool {
-	unset := map[location]bool{}
+func (w *initWalker) unset() map[location]*origin {
+	unset := map[location]*origin{}
 	for _, v := range w.an.model.Vars {
+		declaration := &origin{v, "the start state may leave " + v.Name + " undefined"}
 		location{root: v}.eachLeaf(v.Type, func(p location) {
 			if _, done := w.done[p]; !done {
-				unset[p] = true
+				unset[p] = declaration
 			}
 		})
 	}
@@ -35,7 +36,7 @@ func (w *initWalker) unset() map[location]bool {
 // after `b := a; clear a`, b is undefined. It ignores the order within s, so a
 // finding can turn symmetry off but never rejects a model.
 func (w *initWalker) earlyCopies(s syntax.Stmt, r *syntax.Rule) {
-	all, here := w.an.defined, &definedness{maybeUndefined: map[location]bool{}}
+	all, here := w.an.defined, &definedness{maybeUndefined: map[location]*origin{}}
 	inspectReachable([]syntax.Stmt{s}, func(n syntax.Node) {
 		if a, ok := n.(*syntax.Assign); ok && !a.Dst.Of().Simple() {
 			to, _ := locationOf(a.Dst)
@@ -48,16 +49,17 @@ func (w *initWalker) earlyCopies(s syntax.Stmt, r *syntax.Rule) {
 	unset := w.unset()
 	for _, d := range r.Scope {
 		if a, ok := d.(*syntax.AliasDecl); ok { // bound before anything is set
-			location{root: a}.eachLeaf(a.Value.Of(), func(p location) { unset[p] = true })
+			binding := &origin{a, a.Name + " is bound before the start state runs"}
+			location{root: a}.eachLeaf(a.Value.Of(), func(p location) { unset[p] = binding })
 		}
 	}
 	propagate(unset, all.copies)
 	for _, cp := range here.copies {
 		cp.from.eachLeaf(cp.typ, func(p location) {
-			if unset[p] && w.an.strict {
-				all.maybeUndefined[cp.target(p)] = true
+			if unset[p] != nil && w.an.strict {
+				all.taintLeaf(cp.target(p), unset[p])
 			}
-			w.an.optimistic = w.an.optimistic || unset[p]
+			w.an.optimistic = w.an.optimistic || unset[p] != nil
 		})
 	}
 }

@@ -67,12 +67,14 @@ func (an *analyzer) assumptionParams(r *syntax.Rule) {
 // in an annotated model; in a plain one it ends the symmetry of t.
 func (an *analyzer) orderDependent(t *syntax.Type, at syntax.Node, hint, format string, args ...any) {
 	message := fmt.Sprintf(format, args...)
-	if an.model.Annotated() && !an.strict {
+	if an.refusesOrderDependence() {
 		an.Errorf(at, "scalarset", hint, "%s", message)
 		return
 	}
 	an.asymmetric(t, at, message)
 }
+
+func (an *analyzer) refusesOrderDependence() bool { return an.model.Annotated() && !an.strict }
 
 // asymmetric turns symmetry off for t and warns once.
 func (an *analyzer) asymmetric(t *syntax.Type, at syntax.Node, why string) {
@@ -255,6 +257,9 @@ func (an *analyzer) quantifierOrder(q *syntax.Quant, facts []syntax.Expr) {
 	for _, d := range w.found {
 		if d.always && !mentions(d.at, q.Var) {
 			continue // fails for every value alike
+		}
+		if an.refusesOrderDependence() && an.refuseAtOrigin(d) {
+			return
 		}
 		hint := "test it first: `!isundefined(x) & ...`"
 		if f, _ := syntax.Callee(d.at); f != nil {
