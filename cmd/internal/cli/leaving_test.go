@@ -26,11 +26,140 @@ func withRules(rules string) [2]string {
 	return [2]string{`  rule "Release"`, rules + "\n" + `  rule "Release"`}
 }
 
-func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
-	owesAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := owing;"}
-	restsAfterRelease := [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := resting;"}
-	wakesOnRelease := [2]string{"then undefine holder; end;", "then undefine holder; wake(); end;"}
-	acquiresFromRest := [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"}
+// Edits to the starter's release and acquire.
+var (
+	owesAfterRelease  = [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := owing;"}
+	restsAfterRelease = [2]string{"end;\n    reset(c);", "end;\n    reset(c); phase[c] := resting;"}
+	wakesOnRelease    = [2]string{"then undefine holder; end;", "then undefine holder; wake(); end;"}
+	acquiresFromRest  = [2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, resting)) & isundefined(holder)"}
+)
+
+// leavesEarly gives a short model the rule Leave and the function runs of 0.14.0.
+var leavesEarly = [][2]string{
+	{"& !has_left(c);", "& !(at = idle & has_left(c));"},
+	{"!has_requested[c] & (phase[c] = idle | !in_job(c)) ==>", "!waits_or_works(c) & !has_left(c) ==>"},
+	{"begin note_end(c); note_leave(c); end;", "begin if phase[c] = idle then note_leave(c); else note_leave_early(c); end; end;"},
+}
+
+// sessionLock lets the starter's holder acquire again, and keep its lock for as long as its session lives.
+var sessionLock = [][2]string{
+	{"isundefined(holder) & version < TOP", "(isundefined(holder) | holds(c)) & version < TOP"},
+	{" | !believes(c) & !in_flight(c)) ==>", ") ==>"},
+}
+
+const leavingHint = "If a real client always goes on from that phase, correct the model."
+
+func TestNextJobHidesNoStuckLock(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		edits [][2]string
+		want  string
+	}{
+		{"a session lock", sessionLock, ""},
+		{"its response is lost", append(slices.Clone(sessionLock), withRules(`rule "LoseReply" --! optional
+			runs(c, idle) & isundefined(holder) ==> begin holder := c; note_grant(c); end;`),
+		), "recoverable"},
+		{"a duplicate request is granted to a client that rests", slices.Concat([][2]string{
+			{"idle, working", "idle, resting, working"}, restsAfterRelease, acquiresFromRest,
+			{"  paused: ", "asked: array [client] of boolean;\n paused: "},
+			{"note_start();", "clear asked; note_start();"},
+		}, sessionLock, [][2]string{withRules(`rule "Duplicate" --! optional
+			runs(c, working) ==> begin asked[c] := true; end;
+			rule "GrantLate" asked[c] & !waits_or_works(c) & isundefined(holder) ==> begin asked[c] := false; holder := c; note_grant(c); end;`),
+		}), "no-run-time-error"},
+		{"a client retries after a timeout", [][2]string{
+			{"idle, working", "idle, waiting, resting, working"},
+			{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, waiting) | runs(c, resting)) & isundefined(holder)"},
+			withRules(`rule "Wait" runs(c, idle) & !isundefined(holder) ==> begin phase[c] := waiting; note_request(c); end;
+				rule "Timeout" runs(c, waiting) ==> begin reset(c); phase[c] := resting; end;`),
+		}, ""},
+		{"a client that rests sweeps", slices.Concat(sleeper, [][2]string{
+			restsAfterRelease, acquiresFromRest, withRules(`rule "Sweep" runs(c, resting) ==> begin wake(); end;`),
+		}), "recoverable"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			edited := editedFile(t, clitest.StarterFiles[0], c.edits...)
+			clitest.ExpectViolation(t, []string{edited, "--fencing", "--faults", "none"}, c.want)
+
+			gate := clitest.Run(t, "compare", edited, "--no-cache", "--fencing", "--faults", "none", "--expect", "safe")
+			if (gate.Exit == cli.ExitOK) != (c.want == "") {
+				t.Errorf("the gate: %+v", gate)
+			}
+		})
+	}
+}
+
+// Each lock is correct, but its first model lets a client leave halfway. The second does what the result says.
+func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
+	latch := func(report string) [][2]string {
+		return [][2]string{
+			{"idle, working", "idle, latched, working"},
+			{"runs(c, idle) & isundefined(holder)", "runs(c, latched) & isundefined(holder)"},
+			withRules(`rule "Latch" runs(c, idle) & forall d: client do phase[d] != latched end ==> begin phase[c] := latched; ` + report + ` end;`),
+		}
+	}
+	release := func(first, second string) [][2]string {
+		return append(slices.Clone(sleeper),
+			[2]string{"end;\n    reset(c);", "end; " + first + " phase[c] := owing;"},
+			withRules(`rule "Publish" runs(c, owing) ==> begin wake(); `+second+` end;`))
+	}
+
+	for _, c := range []struct {
+		phase, cure    string
+		stuck, correct [][2]string
+	}{
+		{"latched", "call `note_request(c)` in the first step", latch(""), latch("note_request(c);")},
+		{
+			"owing", "call `note_expiry(c)` in the request that frees the lock, and `reset(c)` only in the last",
+			release("reset(c);", "phase[c] := idle;"), release("note_expiry(c);", "reset(c);"),
+		},
+	} {
+		stuck := editedFile(t, clitest.StarterFiles[0], c.stuck...)
+		for _, command := range []string{
+			"check --brief", "check --brief=false", "check --format md", "check --format html", "compare --no-cache --expect safe",
+			"check --property no-deadlock",
+		} {
+			got := clitest.Run(t, append(strings.Fields(command), stuck, "--fencing", "--faults", "none")...)
+			text := plainWords(got.Out)
+			namesCure := strings.Contains(text, plainWords("leaves in the phase "+c.phase)) && strings.Contains(text, plainWords(c.cure))
+			if got.Exit != cli.ExitUnsafe || !namesCure || strings.Count(text, leavingHint) != 1 {
+				t.Errorf("%s: %s: %+v", c.phase, command, got)
+			}
+		}
+		clitest.ExpectViolation(t, []string{editedFile(t, clitest.StarterFiles[0], c.correct...), "--fencing", "--faults", "none"}, "")
+	}
+
+	// The cure hides no release that fails to wake a waiter, and a client that leaves in idle needs none.
+	silent := append(release("note_expiry(c);", "reset(c);"), [2]string{"begin wake(); reset(c);", "begin reset(c);"})
+	text := briefText(t, "check", editedFile(t, clitest.StarterFiles[0], silent...), "--fencing", "--faults", "none")
+	if !strings.Contains(text, "B is stuck") || strings.Contains(text, leavingHint) {
+		t.Error(text)
+	}
+}
+
+// plainWords returns a text without its line breaks, and without the marks of code in any format.
+func plainWords(text string) string {
+	unmarked := strings.NewReplacer("`", "", `\`, "", "<code>", "", "</code>", "").Replace(text)
+	return strings.Join(strings.Fields(unmarked), " ")
+}
+
+func TestClientThatHasLeftTakesNoStepInAnyShortModel(t *testing.T) {
+	const staysThere = "forall c: client do has_left(c) -> phase[c] = left_in[c] end"
+	for _, file := range clitest.StarterFiles {
+		rests := editedFile(t, file,
+			[2]string{"enum { idle, ", "enum { idle, resting, "},
+			[2]string{"  phase: array", "left_in: array [client] of phase_t;\n  phase: array"},
+			[2]string{"note_start();", "clear left_in; note_start();"},
+			[2]string{"note_leave(c);", "note_leave(c); left_in[c] := phase[c];"},
+			withRules(`rule "Rest" runs(c, idle) ==> begin phase[c] := resting; end;
+				rule "Rise" runs(c, resting) ==> begin phase[c] := idle; end;`))
+		args := []string{rests, "--faults", "crash", "--property", "grant-exclusion", "--invariant"}
+		clitest.ExpectViolation(t, append(args, staysThere), "")
+		clitest.ExpectViolation(t, append(args, "forall c: client do left_in[c] = idle end"), "invariant-1")
+	}
+}
+
+func TestOldCopyLetsAClientThatHasLeftFinishWhatItOwes(t *testing.T) {
 	// The service grants a request that its client has abandoned, and a live session keeps that lock.
 	orphan := func(report string) [][2]string {
 		return [][2]string{
@@ -84,27 +213,16 @@ func TestClientThatHasLeftFinishesWhatItOwes(t *testing.T) {
 			[2]string{"holds(c) & !asked[c] & (", "holds(c) & in_job(c) & ("},
 			[2]string{"runs(c, asleep) ==>", "false ==>"},
 		), "no-run-time-error"},
-		{"a late grant, as the guide writes it", orphan("if !has_left(c) then note_grant(c); end;"), "recoverable"},
+		{"a late grant, with has_left", orphan("if !has_left(c) then note_grant(c); end;"), "recoverable"},
 		{"a sweep while it is idle", [][2]string{withRules(`rule "Sweep" runs(c, idle) ==> begin wake(); end;`)}, "recoverable"},
-		{"a sweep in another phase, as the guide writes it", [][2]string{
+		{"a sweep in another phase, with has_left", [][2]string{
 			restsAfterRelease, acquiresFromRest, withRules(`rule "Sweep" runs(c, resting) & !has_left(c) ==> begin wake(); end;`),
 		}, "recoverable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			edited := editedFile(t, clitest.StarterFiles[0], slices.Concat(sleeper, c.edits)...)
+			edited := editedFile(t, clitest.StarterFiles[0], slices.Concat(leavesEarly, sleeper, c.edits)...)
 			clitest.ExpectViolation(t, []string{edited, "--fencing", "--faults", "none"}, c.want)
 		})
-	}
-}
-
-func TestEveryShortModelLetsADepartedClientFinish(t *testing.T) {
-	for _, file := range clitest.StarterFiles {
-		owes := editedFile(t, file,
-			[2]string{"enum { idle, ", "enum { idle, owing, "},
-			withRules(`rule "Owe" runs(c, idle) & !waits_or_works(c) ==> begin phase[c] := owing; end;
-				rule "Pay" runs(c, owing) ==> begin phase[c] := idle; end;`),
-			[2]string{"-- Hazards.", `liveness "pays" forall c: client do phase[c] != owing end;` + "\n-- Hazards."})
-		clitest.ExpectViolation(t, []string{owes, "--faults", "none", "--property", "pays"}, "")
 	}
 }
 
@@ -128,7 +246,7 @@ func TestCrashDoesNotMoveADepartedClientToItsRestingPhase(t *testing.T) {
 	}
 }
 
-func TestGrantThatMayBeDiscardedGetsAWarning(t *testing.T) {
+func TestGrantThatAnOldCopyMayDiscardGetsAWarning(t *testing.T) {
 	const warning = "may grant the lock to a client that has left"
 	for grant, warns := range map[string]bool{
 		"note_grant(d);": true,
@@ -139,7 +257,7 @@ func TestGrantThatMayBeDiscardedGetsAWarning(t *testing.T) {
 		"if !has_left(d) then give(d); end;":       false,
 		"if !has_left(c) then give(d); end;":       true,
 	} {
-		model := editedFile(t, clitest.StarterFiles[0],
+		model := editedFile(t, editedFile(t, clitest.StarterFiles[0], leavesEarly...),
 			[2]string{"procedure reset(", "procedure give(next: client); begin note_grant(next); end; procedure reset("},
 			withRules(`ruleset d: client do rule "HandOver" runs(c, done) & c = d & holds(c) & turns < TOP ==> begin `+grant+` end; end;`))
 		got := clitest.Run(t, "check", model, "--fencing", "--faults", "none", "--brief", "--fail-on", "untested")

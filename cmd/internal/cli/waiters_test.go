@@ -53,7 +53,7 @@ func TestLeavingRevealsAMissedWakeUpAndIsNoFault(t *testing.T) {
 func TestLeavingNeitherStarvesNorDeadlocks(t *testing.T) {
 	faults := effort.Size([]string{"none"}, []string{"none", "crash=1"}, []string{"none", "crash=1", "crash", "pause=1"})
 	for _, file := range clitest.StarterFiles {
-		stays := editedFile(t, file, [2]string{"& !waits_or_works(c)", "& false"})
+		stays := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
 		for _, question := range []string{"--fair --property starvation-freedom", "--deadlock stuck --property no-deadlock", "--property no-deadlock"} {
 			for _, list := range faults {
 				flags := append(strings.Fields(question), "--faults", list, "--quiet")
@@ -149,7 +149,7 @@ func TestUpgradeNotesLetTheClientsOfAnOldCopyLeave(t *testing.T) {
 		t.Fatal(err)
 	}
 	rule := regexp.MustCompile(`(?s)ruleset c: client do\n  rule "Leave".*?\nend;\n`).Find(notes)
-	const clause = "!(at = idle & has_left(c)) &"
+	const clause = "!has_left(c) &"
 	if rule == nil || !strings.Contains(string(notes), clause) {
 		t.Fatal("the notes lack the rule or the clause")
 	}
@@ -165,6 +165,24 @@ func TestUpgradeNotesLetTheClientsOfAnOldCopyLeave(t *testing.T) {
 	}
 	check("", released+"my-heartbeat.murphi", missedWakeUp...)
 	check("recoverable", released+"my-heartbeat.murphi", append(mend, missedWakeUp...)...)
+
+	// A copy of 0.14.0 has a rule Leave to replace.
+	const last = "../../lockcheck/testdata/compat/0.14.0/my-heartbeat.murphi"
+	const oldClause = "!(at = idle & has_left(c))"
+	if !strings.Contains(string(notes), "`"+oldClause+"`") {
+		t.Fatal("the notes do not say what to replace in runs")
+	}
+	oldRule := regexp.MustCompile(`(?s)  rule "Leave".*?note_leave_early\(c\); end; end;\n`).FindString(fileText(t, last))
+	replace := [][2]string{{oldClause, "!has_left(c)"}, {oldRule, ""}, mend[1]}
+	lostResponse := [][2]string{
+		{"isundefined(holder) & version < TOP", "(isundefined(holder) | holds(c)) & version < TOP"},
+		{"(believes(c) ? !renews(c) : !in_flight(c))", "false"},
+		withRules(`rule "LoseReply" --! optional
+			runs(c, idle) & isundefined(holder) ==> begin holder := c; note_grant(c); end;`),
+	}
+	check("", last, replace...)
+	check("", last, lostResponse...)
+	check("recoverable", last, append(replace, lostResponse...)...)
 }
 
 func TestPlainModelNeedNotReportReads(t *testing.T) {

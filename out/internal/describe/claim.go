@@ -38,7 +38,7 @@ func verdictClaim(r *report.Report) []string {
 		if r.GoModel { // no format may hide that the data is safe
 			return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), aboutMostSevere(r, r.Violation()), Start(r, q))
 		}
-		return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
+		return nonEmpty(first, scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
@@ -89,7 +89,7 @@ func circumstancesOf(r *report.Report) []string {
 	case r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil:
 		reason = Reason(q)
 	}
-	return append(nonEmpty(scene.StuckText(q.Trace), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, aboutMostSevere(r, q), Start(r, q)), requirementFigures(r)...)
+	return append(nonEmpty(scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, aboutMostSevere(r, q), Start(r, q)), requirementFigures(r)...)
 }
 
 // aboutMostSevere returns the sentence of [mostSevere].
