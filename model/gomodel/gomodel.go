@@ -67,7 +67,7 @@ func (m *Model[S]) Says(sentence func(before, after S) string) {
 
 // Optional marks the step that was added last as one that may happen, but that no goal of
 // [Model.Recoverable] may rely on. Examples are a timeout, the expiry of a long lease, and a
-// client that happens to want the lock again. Each can end a wait, and so hide a hang.
+// client that leaves for good. Each can end a wait, and so hide a hang.
 //
 // The step is part of every search. It is not a fault, and nothing warns if it never fires.
 func (m *Model[S]) Optional() {

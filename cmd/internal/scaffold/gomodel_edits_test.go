@@ -62,7 +62,46 @@ func withWaiter(onExpiry string) []string {
 	return slices.Concat([]string{
 		"Highest uint8", "Asleep [2]bool\nHighest uint8", "s.Owner == 0 &&", "s.Owner == 0 && !s.Asleep[c] &&",
 		goRelease, "if holds(*s) {\ns.Owner = 0\ns.Asleep = [2]bool{}\n}", goExpiry, goExpiry + "\n" + onExpiry,
-	}, withStep("waits", "!believes(s) && s.Owner != 0 && !holds(s) && s.Observer.MayAcquire(c)", "s.Asleep[c] = true\ns.Observer.Request(c)"))
+	}, withStep("waits", "runs(s) && !believes(s) && s.Owner != 0 && !holds(s) && s.Observer.MayAcquire(c)", "s.Asleep[c] = true\ns.Observer.Request(c)"))
+}
+
+// withReentry makes the lock re-entrant, with a count of its holds, and lets it last as long as a
+// session that is not held up.
+func withReentry(count string) []string {
+	return []string{
+		"Highest uint8", "Depth uint8\nHolds [2]uint8\nHighest uint8",
+		"s.Owner == 0 &&", "(s.Owner == 0 || holds(s)) &&",
+		"s.Owner = id\n", "s.Owner = id\n" + count + "++\n",
+		goRelease, "if holds(*s) {\n" + count + "--\nif " + count + " == 0 {\ns.Owner = 0\n}\n}",
+		goExpiry, goExpiry + "\n" + count + " = 0",
+		goOverdue, "return holds(s) && believes(s) && delayed(s)",
+		"believes, reset)", "believes, func(s *lockState) {\nif holds(*s) {\nexpire(s)\n}\nreset(s)\n})",
+	}
+}
+
+// withLeak lets a heartbeat take a re-entrant lock again, which nothing releases.
+func withLeak(count string) []string {
+	return withStep("sends a heartbeat", "believes(s) && holds(s) && "+count+" < 3", count+"++")
+}
+
+// withQueue grants the lock in the order of the requests. dequeue is what a grant does to the queue.
+func withQueue(dequeue string) []string {
+	return slices.Concat([]string{
+		"Highest uint8", "Queue [2]uint8\nHighest uint8",
+		"s.Owner == 0 &&", "s.Owner == 0 && s.Queue[0] == id && s.Observer.WaitsOrWorks(c) &&",
+		"s.Owner = id\n", "s.Owner = id\n" + dequeue + "\n",
+	}, withStep("joins the queue", "runs(s) && !s.Observer.WaitsOrWorks(c) && s.Observer.MayAcquire(c)",
+		"if s.Queue[0] == 0 {\ns.Queue[0] = id\n} else {\ns.Queue[1] = id\n}\ns.Observer.Request(c)"))
+}
+
+// withSecondRequest keeps the others out after a release, until its client sends a second request.
+// first and second are what each request reports.
+func withSecondRequest(first, second string) []string {
+	return slices.Concat([]string{
+		"Highest uint8", "Owes [2]bool\nHighest uint8",
+		"s.Owner == 0 &&", "s.Owner == 0 && s.Owes == [2]bool{} &&",
+		"}\nreset(s)", "}\ns.Owes[c] = true\n" + first,
+	}, withStep("sends the second request", "runs(s) && s.Owes[c]", "s.Owes[c] = false\n"+second))
 }
 
 func withLastingCrash(event string) []string {
@@ -129,7 +168,7 @@ var goStarterEdits = []struct {
 	{"a paused lease never expires", []string{"working, expire", "working, func(*lockState) {}"}, raceIsHidden},
 	{"a write has no stamp", []string{", Stamp: s.Observer.Stamp(c)", ""}, noGrant},
 	{"acquire is not reported", []string{"s.Observer.Grant(c)", ""}, noGrant},
-	{"a client that finds the lock taken works anyway", withStep("works anyway", "!believes(s) && s.Owner != 0", "s.Client[c].Active = true"), noGrant},
+	{"a client that finds the lock taken works anyway", withStep("works anyway", "runs(s) && !believes(s) && s.Owner != 0", "s.Client[c].Active = true"), noGrant},
 	{"writes are not reported", []string{"s.Observer.Accept(w.Stamp, data)", ""}, unreached},
 	{"the release of an expired lock is retried for ever", []string{"}\nreset(s)", "reset(s)\n}"}, stuck},
 
@@ -141,6 +180,13 @@ var goStarterEdits = []struct {
 	{"a read that only the setup has", goJudgesReads, unreached},
 	{"a waiter", withWaiter("s.Asleep = [2]bool{}"), ""},
 	{"expiry wakes no waiter", withWaiter(""), stuck},
+	{"a session's heartbeat leaks a count in the service", slices.Concat(withReentry("s.Depth"), withLeak("s.Depth")), stuck},
+	{"it leaks one in the client", slices.Concat(withReentry("s.Holds[c]"), withLeak("s.Holds[c]")), stuck},
+	{"a re-entrant lock that counts correctly", withReentry("s.Depth"), ""},
+	{"a queue", withQueue("s.Queue = [2]uint8{s.Queue[1]}"), ""},
+	{"a queue that keeps its first entry", withQueue(""), stuck},
+	{"a release in two requests, of which the first ends the job", withSecondRequest("reset(s)", ""), stuck},
+	{"a release in two requests, as the starter says", withSecondRequest("s.Client[c].Active = false\ns.Observer.Expire(c)", "reset(s)"), ""},
 	{"a crashed client stays down", withLastingCrash("s.Observer.Stop(c)"), ""},
 	{"a crashed client stays down, and does not say so", withLastingCrash(""), stuck},
 	{"a retry", withStep("retries", "believes(s) && delayed(s)", "receive(s, s.newWrite(c))"), ""},

@@ -59,9 +59,9 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 
 // busyClients returns a bit for each client that waits or is in a job.
 func busyClients(o Observer) (busy uint8) {
-	for i, c := range o.client[:o.clients] {
-		if c.waiting || c.stamp.turn != 0 {
-			busy |= 1 << i
+	for c := range int(o.clients) {
+		if o.WaitsOrWorks(c) {
+			busy |= 1 << c
 		}
 	}
 	return busy
