@@ -117,7 +117,8 @@ func dropRequirements(req *Request) {
 // checkRequirements is [Plan.Check] for a request with Outage or MaxFailover. It checks safety
 // first, and then the requirements.
 func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
-	if err := availability.Confirm(ctx, p.subject()); err != nil {
+	neverFreed, err := availability.Confirm(ctx, p.subject())
+	if err != nil {
 		return nil, &RequestError{"max-failover", p.Request.MaxFailover, fmt.Errorf("--max-failover: %w", err)}
 	}
 
@@ -136,5 +137,5 @@ func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
 		return nil, err
 	}
 
-	return availability.Check(ctx, p.subject(), r)
+	return availability.Check(ctx, p.subject(), r, neverFreed)
 }

@@ -146,6 +146,10 @@ func (q requirement) model(c *subject.Config, figures *report.Availability) (set
 	if err != nil || q.property != failsOver {
 		return s, err
 	}
+	overrulesDeclaration := !c.Library && figures.WorstWait().Never // see setBlocked
+	if overrulesDeclaration {
+		return setup{file: declaredModel, params: map[string]string{"expires": "false"}, uses: s.uses}, nil
+	}
 	return s.stepped(figures), nil
 }
 
@@ -164,12 +168,16 @@ func LoopOf(c subject.Check, r *report.Report) (subject.Check, bool) {
 	return c, false
 }
 
-// Check decides the requested outage and failover time. safety is the report about safety.
-// It returns the report with the worst verdict, to which it adds what the others decided.
-func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report.Report, error) {
+// Check decides the requested outage and failover time. safety is the report about safety, and neverFreed
+// is the result of [Confirm]. It returns the report with the worst verdict, to which it adds what the
+// others decided.
+func Check(ctx context.Context, c subject.Check, safety *report.Report, neverFreed bool) (*report.Report, error) {
 	figures, _, err := measure(ctx, c)
 	if err != nil {
 		return nil, err
+	}
+	if neverFreed {
+		setBlocked(figures)
 	}
 
 	// `check k8s --outage 10s` does not ask about safety. That report then counts only if it has
@@ -215,6 +223,9 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 		r.Notes = append(r.Notes, "whether these durations are safe without any fault is undecided; --timing bounded --faults none checks that")
 	}
 	addCaveats(r, conditions...)
+	if neverFreed {
+		r.Notes = append(r.Notes, blockedNote)
+	}
 	if r != safety {
 		completeLoopReport(c, r)
 	}

@@ -29,8 +29,12 @@ const (
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, c)
 	if !c.Library { // tests check the takeover times that the library declares
-		if contradiction := checkDeclaredTakeover(a, t.Takeover); contradiction != nil {
+		switch neverFreed, contradiction := confirm(ctx, c, a, t.Takeover); {
+		case contradiction != nil:
 			setUnknown(a, contradiction)
+		case neverFreed:
+			setBlocked(a)
+			t.Request.Notes = append(t.Request.Notes, blockedNote)
 		}
 	}
 	t.Availability = a

@@ -2,7 +2,6 @@ package availability
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"reflect"
@@ -10,8 +9,6 @@ import (
 	"time"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/advice/limits"
-	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -197,35 +194,6 @@ func (p *Product) meets(within time.Duration) (bool, error) {
 		}
 	}
 	return false, unknown
-}
-
-// checkDeclaredTakeover returns an error if a model declares a shorter takeover time than its own
-// rules allow, such as 10s for a lease of 30s. earliest is [report.Tolerances.Takeover].
-func checkDeclaredTakeover(a *report.Availability, earliest string) error {
-	if a.Longest == "" {
-		return nil
-	}
-
-	declared := withoutStep(a.WorstWait())
-	plausible := declared >= durationOrZero(earliest)
-	if earliest == "never" { // the search may have looked no further than a day
-		earliest = "24h"
-		plausible = declared > 24*time.Hour
-	}
-	if plausible {
-		return nil
-	}
-	return fmt.Errorf("`--! takeover` gives %s, but in the model a crash blocks the others for %s or more", formatDuration(declared), earliest)
-}
-
-// Confirm returns an error if a user's model contradicts the takeover time that it declares. Tests
-// do that for the library.
-func Confirm(ctx context.Context, c subject.Check) error {
-	p, err := TakeoverOf(c.Config)
-	if err != nil || c.Library || c.Asked.MaxFailover == "" {
-		return nil //nolint:nilerr // Validate reports that error
-	}
-	return checkDeclaredTakeover(p.declaredFigures(), limits.EarliestTakeover(ctx, c))
 }
 
 // setUnknown replaces all waits, and what follows from them, by the reason why they are unknown.
