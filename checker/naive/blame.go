@@ -25,6 +25,20 @@ func (m *machine) busyTest() *murphi.Func {
 	return nil
 }
 
+// observedClients returns all clients of a model that has the observer, and otherwise nil.
+func (m *machine) observedClients() (all []clientID) {
+	busy := m.busyTest()
+	if busy == nil {
+		return nil
+	}
+	clientType := busy.Params[0].Type
+	lo, hi := clientType.Bounds()
+	for n := lo; n <= hi; n++ {
+		all = append(all, clientID{clientType, n})
+	}
+	return all
+}
+
 // A Hang is the clients that cannot end their wait or job by reliable steps.
 type Hang struct {
 	clients []clientID
@@ -41,11 +55,7 @@ func (run *Run) Hang(p *murphi.Rule, most int) (hang Hang) {
 		return Hang{}
 	}
 
-	clientType := busy.Params[0].Type
-	lo, hi := clientType.Bounds()
-	for n := lo; n <= hi; n++ {
-		hang.clients = append(hang.clients, clientID{clientType, n})
-	}
+	hang.clients = x.observedClients()
 	_, complete := x.findReliably(run.last, most, func(state []cell) bool {
 		hang.clients = slices.DeleteFunc(hang.clients, func(c clientID) bool {
 			arg := &murphi.Ident{Decl: &murphi.EnumMember{Index: c.value, Type: c.typ}}
