@@ -66,6 +66,9 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		}
 
 		t := s.tryAsFix(ctx, set, change)
+		if s.restoresABug(ctx, t) {
+			continue
+		}
 		if t.works() {
 			found.fix = s.describe(t)
 			return found
@@ -90,6 +93,26 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		}
 	}
 	return found
+}
+
+// restoresABug reports whether a trial undoes a flag of a user's model, and then violates a property
+// without any fault, which the user's request does not. That flag is the user's own fix of another bug.
+func (s *Search) restoresABug(ctx context.Context, t *trial) bool {
+	undoesFlag := slices.ContainsFunc(t.set, func(i int) bool { return s.candidates[i].undoes })
+	if s.check.Library || !undoesFlag || t.check.Config == nil {
+		return false
+	}
+	broken := s.defaultsWithoutFaults(ctx, t.check).Violated()
+	return broken != nil && slices.ContainsFunc(broken, s.defaultsWithoutFaults(ctx, s.check).Holds)
+}
+
+// defaultsWithoutFaults is [Search.withoutFaults] for the default properties, whichever a check selects.
+func (s *Search) defaultsWithoutFaults(ctx context.Context, check subject.Check) probe.Answer {
+	whole, err := check.With(subject.Change{Safety: true, Properties: []string{}})
+	if err != nil {
+		return probe.Undecided()
+	}
+	return s.withoutFaults(ctx, whole)
 }
 
 // isOneRepair reports whether a set is a single candidate, perhaps with what that needs under one of
