@@ -49,9 +49,13 @@ rule "Flood" --! fault flood
 		"check OWN --janitor":             "related flags: --cleanup",
 
 		// The name fixes the guard, the model has none, or too many descriptions have the word.
-		"check ttl-fencing --cas": "--help`",
+		"check ttl-fencing --cas": "--help`, or add it to a copy: `lockcheck init --model mine.murphi --from ttl-fencing`",
 		"check OWN --cas":         "--help`",
-		"check redis --whether":   "--help`",
+		"check redis --whether":   "--from redis`",
+
+		// The library's model lacks the feature.
+		"check redlock --quorum 3":    "`lockcheck init --model mine.murphi --from redlock`",
+		"check row-lease --renew 10s": "`lockcheck init --model mine.murphi --from row-lease`",
 	} {
 		args := strings.Fields(command)
 		if args[1] == "OWN" {

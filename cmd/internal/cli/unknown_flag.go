@@ -129,9 +129,17 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 	case cmd.Annotations[paramOf] == wholeTable:
 		return "see `lockcheck show NAME`"
 	case hasParams:
-		return "see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`"
+		return "see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`" + a.ownModelHint()
 	}
 	return ""
+}
+
+// ownModelHint says how to model what a lock of the library has no parameter for. It is "" for a user's model.
+func (a *app) ownModelHint() string {
+	if a.target == nil || a.target.Entry == nil {
+		return ""
+	}
+	return ", or add it to a copy: `lockcheck init --model mine.murphi --from " + a.target.Entry.Name + "`"
 }
 
 // renewalWords describe a lock that renews. As a fault, they would stop a renewal that it may not have.
