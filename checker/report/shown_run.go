@@ -23,6 +23,7 @@ func (r *Report) withRun(run shownRun) *Report {
 	result.Properties = run.properties
 	return &Report{
 		Result: &result, Command: run.command, Pace: run.timing.Pace, Timers: run.timing.Timers,
+		IgnoredTimers: run.timing.IgnoredTimers,
 
 		// The model.
 		Tool: r.Tool, Model: r.Model, Library: r.Library, GoModel: r.GoModel, Product: r.Product, Backend: r.Backend,
@@ -31,7 +32,7 @@ func (r *Report) withRun(run shownRun) *Report {
 
 		// The request.
 		Config: r.Config, Clients: r.Clients, ExactSize: r.ExactSize, Origins: r.Origins, Sources: r.Sources,
-		Ambiguity: r.Ambiguity, Skipped: r.Skipped, IgnoredTimers: r.IgnoredTimers, Renewal: r.Renewal, Job: r.Job,
+		Ambiguity: r.Ambiguity, Skipped: r.Skipped, Renewal: r.Renewal, Job: r.Job,
 		ExplainCommand: r.ExplainCommand, ThresholdCommand: r.ThresholdCommand,
 
 		// The search, and what qualifies its verdict.

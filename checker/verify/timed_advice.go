@@ -6,6 +6,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/advice/repair"
 	"lockcheck/checker/verify/internal/caveat"
@@ -50,7 +51,7 @@ func (b adviceBuilder) addTimedResult(ctx context.Context) error {
 		return nil
 	}
 
-	timed, err := b.plan.timedAfter(r)
+	timed, err := b.plan.timedAfter(r, b.breaksInTimeWithoutFaults(ctx))
 	bounded := adviceBuilder{plan: timed, details: b.details}
 	if timed != nil {
 		r.Bounded, err = bounded.checkAsAdvice(ctx)
@@ -68,6 +69,26 @@ func (b adviceBuilder) addTimedResult(ctx context.Context) error {
 	probe.Spend(ctx, probe.Work(r.Bounded.Result))
 	bounded.report = r.Bounded
 	return bounded.addTimedDetails(ctx)
+}
+
+// breaksInTimeWithoutFaults reports whether a user's model has the report's violation without any fault,
+// even if it keeps to the timers that the check has ignored.
+func (b adviceBuilder) breaksInTimeWithoutFaults(ctx context.Context) bool {
+	r := b.report
+	shown := r.Violation()
+	if !r.IgnoredTimers || shown == nil {
+		return false
+	}
+	if advice.HasFault(shown.Trace) {
+		return r.FaultlessRun != nil && !r.FaultlessRun.IgnoredTimers
+	}
+
+	timed, err := b.plan.subject().With(subject.Change{Timed: true, Faults: "none", Advisory: true})
+	if err != nil {
+		return false
+	}
+	_, answer, _ := probe.WithoutFaults(ctx, timed) // the timed check that follows reports any error
+	return answer.Violates(shown.Name)
 }
 
 // checkAsAdvice is [Plan.Check] for a timed result that only accompanies the verdict. It searches
@@ -110,7 +131,7 @@ func (b adviceBuilder) addTimedRemedies(ctx context.Context) error {
 	if p.Request.ShortAdvice || r.Bounded == nil || r.Bounded.Violation() == nil {
 		return nil
 	}
-	timed, _ := p.timedAfter(r) // it has succeeded before, for r.Bounded
+	timed, _ := p.timedAfter(r, len(r.Bounded.Config.Faults) == 0) // it has succeeded before, for r.Bounded
 	repairs := repair.New(timed.subject(), r.Bounded.Violation(), repair.Quick)
 	return repairs.AddRemedies(ctx, timed.subject(), r.Bounded)
 }

@@ -55,7 +55,8 @@ func (t *Target) applyDefaultTiming(req *Request) {
 
 // timedAfter returns the timed check that goes with an untimed counterexample, or nil. It has the
 // user's durations, or else the defaults of a user's model, whose timers may rule that run out.
-func (p *Plan) timedAfter(r *report.Report) (*Plan, error) {
+// In the second case, needsNoFault drops the faults, because a result with one would seem to blame it.
+func (p *Plan) timedAfter(r *report.Report, needsNoFault bool) (*Plan, error) {
 	timed, err := p.AsTimed()
 	if timed != nil || err != nil {
 		return timed, err
@@ -68,7 +69,10 @@ func (p *Plan) timedAfter(r *report.Report) (*Plan, error) {
 
 	req := p.Request
 	req.MaxStates = min(cmp.Or(req.MaxStates, unaskedZones), unaskedZones)
-	if req.Faults == "" { // the default faults repeat, and repeated pauses outlast any lease
+	switch {
+	case needsNoFault:
+		req.Faults = "none"
+	case req.Faults == "": // the default faults repeat, and repeated pauses outlast any lease
 		req.Faults = p.faultsTakenBy(violation.Trace)
 	}
 	return p.timedPlan(req)

@@ -58,7 +58,7 @@ func TestIgnoredTimersGetBothResults(t *testing.T) {
 	for _, c := range effort.FirstRows(t, 2, cases, timingCase.outcome) {
 		c.check(t, file)
 	}
-	slow := editedFile(t, file, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})
+	slow := editedFile(t, file, [2]string{"HEARTBEAT 10s", "HEARTBEAT 25s"})
 	timingCase{"check FILE --brief", cli.ExitUnsafe, "this can still happen with one client pause", "cannot happen"}.check(t, slow)
 }
 

@@ -49,6 +49,9 @@ func leadCause(r *report.Report) string {
 	}
 
 	faultless := "This happens without any fault" + Setting(r, " (--faults none)", "")
+	if cmp.Or(r.FaultlessRun, r).IgnoredTimers {
+		faultless += " if the model's timers may fire at any time"
+	}
 	if shown.FoundWith != "" { // another search found the run, so it may not be the shortest
 		return faultless + ", but the run below has one."
 	}
