@@ -25,23 +25,10 @@ func (m *machine) busyTest() *murphi.Func {
 	return nil
 }
 
-// observedClients returns all clients of a model that has the observer, and otherwise nil.
-func (m *machine) observedClients() (all []clientID) {
-	busy := m.busyTest()
-	if busy == nil {
-		return nil
-	}
-	clientType := busy.Params[0].Type
-	lo, hi := clientType.Bounds()
-	for n := lo; n <= hi; n++ {
-		all = append(all, clientID{clientType, n})
-	}
-	return all
-}
-
 // A Hang is the clients that cannot end their wait or job by reliable steps.
 type Hang struct {
-	clients []clientID
+	clients    []clientID
+	candidates []clientID // all clients, if the goal is the observer's
 	// Names has their names if that is certain, and is nil if there were too many states to tell.
 	Names []string
 }
@@ -55,7 +42,12 @@ func (run *Run) Hang(p *murphi.Rule, most int) (hang Hang) {
 		return Hang{}
 	}
 
-	hang.clients = x.observedClients()
+	clientType := busy.Params[0].Type
+	lo, hi := clientType.Bounds()
+	for n := lo; n <= hi; n++ {
+		hang.candidates = append(hang.candidates, clientID{clientType, n})
+	}
+	hang.clients = slices.Clone(hang.candidates)
 	_, complete := x.findReliably(run.last, most, func(state []cell) bool {
 		hang.clients = slices.DeleteFunc(hang.clients, func(c clientID) bool {
 			arg := &murphi.Ident{Decl: &murphi.EnumMember{Index: c.value, Type: c.typ}}

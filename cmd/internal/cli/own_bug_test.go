@@ -152,3 +152,9 @@ func TestWriteMayBeCopiedToALocalVariable(t *testing.T) {
 		}
 	}
 }
+
+// Clients still lock and unlock beside a leaked key, so their steps would not show that it stays.
+func TestRunForAModelsOwnGoalGetsNoUnrelatedSteps(t *testing.T) {
+	file := editedFile(t, clitest.TextbookFile("redlock"), [2]string{"has_key(n, c) & !valid[c] ==>", "false ==>"})
+	timingCase{"check FILE --faults crash --property no-leaked-key --brief", cli.ExitUnsafe, "[VIOLATION]", "STILL STUCK"}.check(t, file)
+}
