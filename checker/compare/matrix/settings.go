@@ -212,6 +212,7 @@ func (t *Table) resolveOptions() error {
 		resolved, err := target.Read(verify.Request{
 			Params:      target.params,
 			ConfigFiles: t.req.ConfigFiles,
+			MaxFailover: t.req.MaxFailover,
 			Limits:      verify.Limits{Timeout: t.req.ReadTimeout},
 		})
 		if err != nil {
