@@ -97,14 +97,14 @@ func (p *Plan) addTableCaveats(ctx context.Context, table *Plan, r *report.Repor
 		caveat.NoteDelayLimit(table.config(), r)
 	}
 
-	var spared []string
-	for _, effect := range cmp.Or(r.Exposure, &report.Exposure{}).Faults {
-		if effect.Spares() || effect.From != "" {
-			spared = append(spared, effect.Kind)
+	effects := cmp.Or(r.Exposure, &report.Exposure{})
+	table.addConditionsOfColumn(r, effects.Faults)
+	if fix := effects.Fix; fix != nil {
+		repaired, err := table.with(subject.Change{Params: fix.Params})
+		if err != nil {
+			return err
 		}
-	}
-	if spared != nil {
-		caveat.AddConditionsOfSafePart(table.config(), r, spared...)
+		repaired.addConditionsOfColumn(r, fix.Faults)
 	}
 
 	if p.Target.Entry != nil { // only a user's model is searched for common mistakes
@@ -120,6 +120,19 @@ func (p *Plan) addTableCaveats(ctx context.Context, table *Plan, r *report.Repor
 		caveat.AddWarnings(ctx, plan.config(), r)
 	}
 	return nil
+}
+
+// addConditionsOfColumn adds to r the conditions of the cells that call p safe, also up to some length.
+func (p *Plan) addConditionsOfColumn(r *report.Report, column []report.FaultEffect) {
+	var spared []string
+	for _, effect := range column {
+		if effect.Spares() || effect.From != "" {
+			spared = append(spared, effect.Kind)
+		}
+	}
+	if spared != nil {
+		caveat.AddConditionsOfSafePart(p.config(), r, spared...)
+	}
 }
 
 // checkToExplain decides every property. If the durations overturn the result, it is they that need

@@ -1,11 +1,15 @@
 package cli_test
 
 import (
+	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -49,7 +53,7 @@ func TestEachFormatOpensWithTheWholeAnswer(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			answer := out.AnswerOf(r.WithFaultlessRun()) // as the studio gets it
+			answer := out.AnswerOf(r.WithFaultlessRun()) // only the studio steps through the shortest run instead
 			stated := slices.Concat([]string{strings.TrimPrefix(answer.Clause, "but "), answer.Exposed}, answer.Sentences, answer.Risks)
 			for _, fact := range answer.Facts {
 				stated = append(stated, fact.Texts...)
@@ -99,6 +103,8 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 		{"threshold" + redisPy + " --pause 5s --vary max-pause", "text", threadLocal},
 		{"threshold redis-py --timeout 90s", "text md", "limits the search. The lease checked is 30s; set yours with --ttl."},
 		{"explain" + redisPy + " --faults pause,crash --brief", "text", threadLocal},
+		{"explain ttl --brief", "text", atomic},
+		{"explain ttl --ttl 30s --faults duplicate --brief", "text", "The model leaves out duplicate responses and renewals"},
 		{"map redis-py --renew 10s --faults pause=1 --x ttl=20s..40s --y max-pause=1s..40s", "text svg", threadLocal},
 	}
 	for _, c := range effort.FewerRows(t, claims[:1], claims) {
@@ -121,6 +127,38 @@ func TestThresholdOpensAlikeInATerminalAndInAPipe(t *testing.T) {
 		long := clitest.Run(t, strings.Fields(command)...).Out
 		if got, want := opening(t, "text", long), wordsOf(brief); got != want {
 			t.Errorf("%s:\npipe:     %s\nterminal: %s", command, got, want)
+		}
+	}
+}
+
+func TestFiguresHaveTheirConditionsInJSON(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	const lock = " redis-py --ttl 30s --renew 10s "
+	for _, command := range []string{
+		"threshold" + lock + "--pause 5s",
+		"explain" + lock + "--faults crash",
+		"map redis-py --renew 10s --faults pause=1 --x ttl=20s..40s --y max-pause=1s..40s",
+	} {
+		got := clitest.Run(t, strings.Fields(command+" --format json --json-version 2")...)
+		var result struct{ Conditions []report.Condition }
+		if err := json.Unmarshal([]byte(got.Out), &result); err != nil {
+			t.Fatalf("%s: %v\n%s", command, err, got.Err)
+		}
+		if !strings.Contains(fmt.Sprint(result.Conditions), "thread_local=False") {
+			t.Errorf("%s has the conditions %v", command, result.Conditions)
+		}
+	}
+}
+
+func TestAnswersDenyNothingThatTheyUsed(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	for command, denial := range map[string]string{
+		"explain ttl --ttl 30s --faults clock-jump --brief":             "--max-jump",
+		"explain redis --ttl 30s --job-time 20s --faults pause --brief": "has no effect",
+		"explain redis --ttl 30s --job-time 20s --faults pause":         "has no effect",
+	} {
+		if got := clitest.Run(t, strings.Fields(command)...); got.Exit != cli.ExitUnsafe || strings.Contains(wordsOf(got.Out), wordsOf(denial)) {
+			t.Errorf("%s: exit status %d, or it has %q:\n%s", command, got.Exit, denial, got.Out)
 		}
 	}
 }

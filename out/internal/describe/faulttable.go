@@ -227,7 +227,12 @@ func faultTableNotes(e *report.Explanation) (facts Facts) {
 
 	facts = facts.With("Reads", readingNote(exposure))
 	facts = append(facts, immunityNotes(r)...)
-	return facts.withUntested(untestedByTable(r))
+	facts = facts.withUntested(untestedByTable(r))
+	hasCaveat := slices.ContainsFunc(r.CaveatList, func(c report.Caveat) bool { return c.About == report.AboutOmissions })
+	if !hasCaveat {
+		facts = append(facts, omissionFacts(r)...)
+	}
+	return facts.Merged()
 }
 
 // readingNote names the flags that a job which reads first needs, now or with the fix. It

@@ -109,6 +109,10 @@ func VariedThresholdOf(t *report.Threshold) *Threshold {
 		facts = facts.With("Refused", prose.Range(refused.From, refused.To)+": "+refused.Why)
 	}
 	if r := cmp.Or(t.Before, t.Beyond); r != nil {
+		if t.Before == nil { // nothing is safe, so nothing has conditions
+			r = new(*r)
+			r.OtherConditions = nil
+		}
 		a.Warnings = append(a.Warnings, headlineWarnings(r)...)
 		facts = facts.With("Options", r.Origins...)
 		facts = facts.With("Faults", faultsText(&report.Config{Faults: r.Config.Faults}))

@@ -23,6 +23,7 @@ type (
 		Repairs     *jsonRepairs   `json:"repairs"`
 		Exposure    *jsonExposure  `json:"other_faults,omitempty"`
 		*caveatKeys
+		*conditionKeys
 	}
 	jsonViolated struct {
 		Property string `json:"property"`
@@ -89,7 +90,7 @@ type (
 func (v Version) Explanation(w io.Writer, e *report.Explanation) error {
 	r := e.Report
 	j := &jsonExplanation{
-		Schema: v.schema(ExplainSchema), caveatKeys: v.caveats(r.CaveatList), Tool: r.Tool, Model: modelOf(r.Model),
+		Schema: v.schema(ExplainSchema), caveatKeys: v.caveats(r.CaveatList), conditionKeys: v.conditions(r), Tool: r.Tool, Model: modelOf(r.Model),
 		Config: jsonConfigOf(&r.Config), Assumptions: v.withWarnings(r.Assumptions, r.CaveatList),
 		Verdict: r.Result.Verdict.String(), Violated: []jsonViolated{},
 		Complete: e.Complete(), FaultSets: faultSetsJSON(e.Sets), Exposure: v.exposure(r),

@@ -17,6 +17,7 @@ type (
 		Config      jsonConfig `json:"config"`
 		Assumptions []string   `json:"assumptions"`
 		*caveatKeys
+		*conditionKeys
 		X      jsonAxis          `json:"x"`
 		Y      jsonAxis          `json:"y"`
 		Border bool              `json:"border"`
@@ -45,7 +46,7 @@ type (
 func (v Version) Map(w io.Writer, m *report.Map) error {
 	r := m.Question
 	j := &jsonMap{
-		Schema: v.schema(MapSchema), caveatKeys: v.caveats(r.CaveatList), Tool: r.Tool, Model: modelOf(r.Model),
+		Schema: v.schema(MapSchema), caveatKeys: v.caveats(r.CaveatList), conditionKeys: v.conditions(r), Tool: r.Tool, Model: modelOf(r.Model),
 		Config: jsonConfigOf(&r.Config), Assumptions: v.withWarnings(r.Assumptions, r.CaveatList),
 		X: jsonAxis{m.X.Flag, m.X.Effect, m.X.Values}, Y: jsonAxis{m.Y.Flag, m.Y.Effect, m.Y.Values},
 		Border: m.Border, Checks: m.Checks,

@@ -23,6 +23,7 @@ type (
 		Faults   map[string][]string `json:"faults"`
 		Notes    []string            `json:"notes"`
 		*caveatKeys
+		*conditionKeys
 		WorkLimit *jsonLimit `json:"work_limit,omitempty"`
 
 		Availability   *jsonAvailability   `json:"availability,omitempty"`
@@ -53,7 +54,7 @@ func (v Version) Tolerances(w io.Writer, t *report.Tolerances) error {
 		return &d.Value
 	}
 	j := jsonTolerances{
-		Schema: v.schema("lockcheck/tolerances/v1"), caveatKeys: v.caveats(t.Request.CaveatList),
+		Schema: v.schema("lockcheck/tolerances/v1"), caveatKeys: v.caveats(t.Request.CaveatList), conditionKeys: v.conditions(t.Request),
 		Tool: t.Request.Tool, Model: t.Request.Model.Name, Command: t.Request.Command,
 		Latency: value(t.Latency), Work: value(t.Work), Settings: map[string]string{}, Unsafe: t.Unsafe,
 		Limits: []jsonFaultLimit{}, Leases: []jsonLease{}, Takeover: Optional(t.Takeover), Notes: v.withWarnings(t.Request.Notes, t.Request.CaveatList),

@@ -32,6 +32,18 @@ func (v Version) caveats(list report.CaveatList) *caveatKeys {
 	return &caveatKeys{append(report.CaveatList{}, list...)}
 }
 
+// conditionKeys is embedded in the objects that have conditions from version 2 on.
+type conditionKeys struct {
+	Conditions []report.Condition `json:"conditions"`
+}
+
+func (v Version) conditions(r *report.Report) *conditionKeys {
+	if v < 2 {
+		return nil
+	}
+	return &conditionKeys{append([]report.Condition{}, r.Conditions()...)}
+}
+
 // withWarnings returns some sentences, never nil. Version 1 has no key for caveats, so there
 // the warnings about a user's model follow them, and the note that source code was not checked.
 func (v Version) withWarnings(texts []string, caveats report.CaveatList) []string {

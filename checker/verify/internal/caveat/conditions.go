@@ -37,8 +37,10 @@ func AddConditionsOfSafePart(config *subject.Config, r *report.Report, kinds ...
 		if !safePart.Enables(kind) {
 			safePart.Settings.Faults = append(safePart.Settings.Faults, murphi.FaultBudget{Kind: kind, Max: 1})
 		}
-		if flag := config.BoundFlag(kind); flag != "" && !config.Given(flag) { // it was varied, so its default is not assumed
-			safePart.Asked.Params[flag] = ""
+		for _, flag := range subject.SizeFlags(config.Model, kind) {
+			if !config.Given(flag) { // it was varied, so its default is not assumed
+				safePart.Asked.Params[flag] = ""
+			}
 		}
 	}
 
@@ -48,6 +50,11 @@ func AddConditionsOfSafePart(config *subject.Config, r *report.Report, kinds ...
 		caveats = slices.DeleteFunc(caveats, listsDefaults)
 	}
 	r.OtherConditions = slices.Concat(r.OtherConditions, asConditions(caveats), safePart.markedConditions())
+	for _, text := range safePart.leftOut() {
+		if !slices.Contains(r.Omissions, text) {
+			r.Omissions = append(r.Omissions, text)
+		}
+	}
 }
 
 // asConditions returns the caveats that are conditions, in a form that no gate rejects.

@@ -123,7 +123,7 @@ func TestUntimedCheckOfAUsersModelHasItsUntimedCondition(t *testing.T) {
 
 func TestRenewedLeaseAssumesRenewalsAndNotAShortJob(t *testing.T) {
 	r := checkLibrary(t, "ttl", verify.Request{Faults: "none", Params: flags{"renewal": "checked"}})
-	if got := r.CaveatList.Of(report.CaveatAssumed); len(got) != 1 || got[0].Text != "SAFE assumes that renewals come in time." {
+	if got := r.CaveatList.Of(report.CaveatAssumed); len(got) != 1 || got[0].Text != "SAFE assumes that renewals come in time unless a fault stops or delays them." {
 		t.Errorf("got %v", got)
 	}
 }
