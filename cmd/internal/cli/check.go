@@ -34,7 +34,12 @@ func (a *app) checkCommand() *cobra.Command {
 			"  lockcheck check redisson --ttl 30s --pause 15s\n" +
 			"  lockcheck check ttl --fencing --clients 3 --faults pause=1,crash\n" +
 			"  lockcheck check mine.murphi --report json=result.json",
-		Args: oneTarget,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if err := a.fileAfterJSON(args); err != nil {
+				return err
+			}
+			return oneTarget(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runCheck(cmd, o, args[0]) },
 	}
 	cmd.SetHelpFunc(a.checkHelp)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"os"
 	"slices"
 	"strings"
@@ -41,6 +42,23 @@ func (a *app) outputHint(cmd *cobra.Command, name string) string {
 	}
 	endOfFlags := slices.Index(append(rest, "--"), "--")
 	return a.tryOutputs(slices.Insert(rest, endOfFlags, flags...), outputs)
+}
+
+// fileAfterJSON refuses `check ttl --json result.json`, in which the file would count as a second protocol.
+func (a *app) fileAfterJSON(targets []string) error {
+	i := slices.Index(a.args, "--json")
+	if len(targets) != 2 || i < 0 || i+1 == len(a.args) {
+		return nil
+	}
+	output := outputFlag{"json", a.args[i+1]}
+	if formatOfFile(output.file, []string{output.format}) == "" {
+		return nil
+	}
+	hint := a.tryOutputs(slices.Replace(slices.Clone(a.args), i, i+2, output.flags()...), []outputFlag{output})
+	if hint == "" {
+		return nil
+	}
+	return errors.New("--json takes no file; " + hint)
 }
 
 func formatNamed(flag string) string { return strings.Replace(flag, "markdown", "md", 1) }

@@ -116,6 +116,7 @@ func TestHintForAFormatAndAFileWorksAsPrinted(t *testing.T) {
 	inFolderWithInputs(t)
 	for _, c := range []struct{ command, flags, file, format string }{
 		{"check ttl", "--dot race.dot", "race.dot", "dot"},
+		{"check ttl", "--json result.json", "result.json", "json"},
 		{"TABLE", "--junit report.xml", "report.xml", "junit"},
 		{"TABLE", "--junit report.xml --markdown 'my table.md'", "my table.md", "md"}, // the first exists by now
 		{"SUITE", "-o result.txt --sarif=findings", "findings", "sarif"},

@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"html"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -49,7 +50,8 @@ func TestTimedPictureHasItsDurations(t *testing.T) {
 		{"graph ttl ttl-fencing --pause 45s", []string{"one client pause of 45s.", "0s; one client pause of up to 45s."}},
 		{"check ttl-fencing --pause 45s", []string{"Durations checked: a lease of 30s"}}, // it has no run
 		{"graph zkqueue --pause 60s --job-time 5s", []string{"a session timeout of 40s, renewed every ≈13.333s; a job of any length; one client pause of 60s."}},
-		{"graph zookeeper --session-timeout 60s --pause 50s", []string{"Note: the server grants a session of 40s"}},
+		{"graph zookeeper --session-timeout 60s --pause 50s", []string{"!Durations checked", "Note: the server grants a session of 40s"}},
+		{"graph mysql --pause 10h", []string{"--wait-timeout 8h"}},
 		{"graph redis --delay 3s --write-timeout 1s", []string{"one delayed message of up to 3s; --write-timeout 1s.", "delayed for 1s"}},
 		{"graph ttl --timing bounded", []string{"delayed messages of up to 1s; client pauses of up to 12s.", "paused for 12s"}},
 		{"graph etcd --ttl 20s --max-failover 10s", []string{"etcd with --ttl 20s is UNSAFE", "a lease of 20s, renewed every", "; a takeover within 10s.", "!a job", "takeover 10.001s"}},
@@ -77,4 +79,14 @@ func TestPictureNamesAWritesTokenOnce(t *testing.T) {
 	pictureSays(t, "graph "+starter, "accepts A's write with token 1: the highest so far was 2")
 	pictureSays(t, "graph "+starter+" --fencing", "rejects A's write with token 1: it is older than token 2")
 	pictureSays(t, "graph ttl-fencing", "rejects A's write: token 1 is older than token 2")
+}
+
+func TestPictureTakesNoOtherDurationForTheRenewal(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	starter, err := os.ReadFile(clitest.HeartbeatFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	model := clitest.WriteModel(t, strings.ReplaceAll(string(starter), "HEARTBEAT", "UPDATE"))
+	pictureSays(t, "graph "+model+" --pause 45s", "a lease of 30s", "!renewed every")
 }

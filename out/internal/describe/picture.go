@@ -23,7 +23,11 @@ func CheckedDurations(r *report.Report, lasted map[string]time.Duration) string 
 		return ""
 	}
 
-	sentences := []string{"Durations checked: " + strings.Join(durations, "; ") + "."}
+	label := "Durations checked: "
+	if len(r.Config.Adjustments) > 0 { // the product replaces some of them, and so does the check
+		label = "Durations set: "
+	}
+	sentences := []string{label + strings.Join(durations, "; ") + "."}
 	for _, adjustment := range r.Config.Adjustments {
 		sentences = append(sentences, "Note: "+strings.TrimSuffix(adjustment, ".")+".")
 	}
@@ -99,12 +103,11 @@ func faultSizes(r *report.Report, lasted map[string]time.Duration) (sizes []stri
 }
 
 // otherDurations names the remaining durations that the user gave, by their flags, unless the title does.
+// If the model does not say which is its lease, the defaults follow, since the lease may be among them.
 func otherDurations(r *report.Report) (flags []string) {
-	if titleHasSizes(r) {
-		return nil
-	}
+	hasLease := checkedLease(r) != ""
 	named := []string{usedDuration(r, report.LeaseRole).Flag}
-	if checkedLease(r) != "" {
+	if hasLease {
 		named = append(named, usedDuration(r, report.RenewalRole).Flag)
 	}
 	if r.Job != nil {
@@ -113,8 +116,19 @@ func otherDurations(r *report.Report) (flags []string) {
 
 	for _, given := range r.Config.Changed.Durations {
 		isUnused := slices.ContainsFunc(r.Config.Durations, func(d report.Duration) bool { return d.Flag == given.Flag && d.Unused })
-		if !isUnused && !slices.Contains(named, given.Flag) {
+		if !titleHasSizes(r) && !isUnused && !slices.Contains(named, given.Flag) {
 			flags = append(flags, "--"+given.Flag+" "+given.Value)
+		}
+	}
+	if hasLease {
+		return flags
+	}
+
+	for _, d := range r.Config.Durations {
+		matters := !d.Unused && !d.Idle && d.Value != "0s" && d.Value != "0%"
+		sizesFault := strings.HasPrefix(d.Flag, "max-")
+		if d.Default && matters && !sizesFault && !slices.Contains(named, d.Flag) {
+			flags = append(flags, "--"+d.Flag+" "+cmp.Or(d.Short, d.Value))
 		}
 	}
 	return flags

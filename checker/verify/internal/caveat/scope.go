@@ -230,7 +230,7 @@ func durationRole(p *subject.Config, flag string) string {
 	switch {
 	case flag == p.FlagOf("lease"):
 		return report.LeaseRole
-	case slices.Contains(renewalFlags, flag):
+	case namesRenewal(p, flag):
 		return report.RenewalRole
 	}
 	return ""
@@ -264,8 +264,17 @@ func faultHasRole(p *subject.Config, kind, role string) bool {
 	return slices.ContainsFunc(p.Model.Rules, func(r *syntax.Rule) bool { return subject.IsFault(r, kind) && r.HasRole(role) })
 }
 
-// renewalFlags are the names that models give to the interval between renewals.
-var renewalFlags = []string{"renew", "heartbeat", "heartbeat-period", "heartbeat-interval", "update", "retry-period", "loop-wait"}
+// namesRenewal reports whether a flag sets the interval between renewals. Some of the library's names
+// for that may mean anything in a user's model.
+func namesRenewal(p *subject.Config, flag string) bool {
+	switch flag {
+	case "renew", "heartbeat", "heartbeat-period", "heartbeat-interval":
+		return true
+	case "update", "retry-period", "loop-wait":
+		return p.Catalogued()
+	}
+	return false
+}
 
 // Renewal returns the lease of a check and how often it is renewed. It returns nil if the
 // lock has no lease, or the product replaces the given values by others.
@@ -277,7 +286,7 @@ func Renewal(p *subject.Config) *report.Renewal {
 	}
 
 	r := &report.Renewal{Lease: used[lease].Text, Session: strings.HasPrefix(used[lease].Flag, "session")}
-	interval := slices.IndexFunc(used, func(d murphi.DurationSetting) bool { return slices.Contains(renewalFlags, d.Flag) })
+	interval := slices.IndexFunc(used, func(d murphi.DurationSetting) bool { return namesRenewal(p, d.Flag) })
 	if interval >= 0 {
 		r.Every = report.Rounded(used[interval])
 	}
