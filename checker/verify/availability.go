@@ -117,7 +117,7 @@ func dropRequirements(req *Request) {
 // checkRequirements is [Plan.Check] for a request with Outage or MaxFailover. It checks safety
 // first, and then the requirements.
 func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
-	neverFreed, err := availability.Confirm(ctx, p.subject())
+	confirmed, err := availability.Confirm(ctx, p.subject())
 	if err != nil {
 		return nil, &RequestError{"max-failover", p.Request.MaxFailover, fmt.Errorf("--max-failover: %w", err)}
 	}
@@ -137,5 +137,5 @@ func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
 		return nil, err
 	}
 
-	return availability.Check(ctx, p.subject(), r, neverFreed)
+	return availability.Check(ctx, p.subject(), r, confirmed)
 }

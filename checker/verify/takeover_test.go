@@ -50,7 +50,7 @@ func TestEveryEntryAnswersNoEarlierThanItsSafetyModel(t *testing.T) {
 		if a.Longest == "" || e.Params["hits"] == "waiters" || e.Params["pauses"] == "at-replies" {
 			continue
 		}
-		earliest := limits.EarliestTakeover(t.Context(), p.subject())
+		earliest, _ := limits.EarliestTakeover(t.Context(), p.subject())
 		if least, _ := time.ParseDuration(earliest); earliest == "never" || must(time.ParseDuration(a.Longest)) < least {
 			t.Errorf("%s: the takeover is declared within %s, but the model's earliest is %s", e.Name, a.Longest, earliest)
 		}

@@ -103,6 +103,16 @@ func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
 			[2]string{"end;\n    reset(c);", "end; " + first + " phase[c] := owing;"},
 			withRules(`rule "Publish" runs(c, owing) ==> begin wake(); `+second+` end;`))
 	}
+	marksThenDeletes := func(first, phase string) [][2]string {
+		return [][2]string{
+			{"  paused: ", "marked: array [client] of boolean;\n paused: "},
+			{"note_start();", "clear marked; note_start();"},
+			{"runs(c, done) ==>", "runs(c, done) & !marked[c] ==>"},
+			{"if holds(c) then undefine holder; end;\n    reset(c);", "marked[c] := true; " + first},
+			{"holds(c) & (paused[c]", "holds(c) & !marked[c] & (paused[c]"},
+			withRules(`rule "Delete" runs(c, ` + phase + `) & marked[c] ==> begin marked[c] := false; if holds(c) then undefine holder; end; reset(c); end;`),
+		}
+	}
 
 	for _, c := range []struct {
 		phase, cure    string
@@ -113,6 +123,7 @@ func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
 			"owing", "call `note_expiry(c)` in the request that frees the lock, and `reset(c)` only in the last",
 			release("reset(c);", "phase[c] := idle;"), release("note_expiry(c);", "reset(c);"),
 		},
+		{"idle", "`reset(c)` only in the last", marksThenDeletes("reset(c);", "idle"), marksThenDeletes("", "done")},
 	} {
 		stuck := editedFile(t, clitest.StarterFiles[0], c.stuck...)
 		for _, command := range []string{

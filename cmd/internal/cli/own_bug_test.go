@@ -52,6 +52,27 @@ func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
 
 	neverCrashes := editedFile(t, clitest.HeartbeatFile, [2]string{"!has_left(c) & !paused[c] ==>", "runs(c, idle) ==>"})
 	timingCase{check, cli.ExitUsage, refused, blocked}.check(t, neverCrashes)
+
+	leaderReturns := editedFile(t, clitest.HeartbeatFile,
+		[2]string{"delay [0, inf) restarts", "delay [0, 2s] restarts"},
+		[2]string{"runs(c, idle) & isundefined(holder)", "runs(c, idle) & (isundefined(holder) | holds(c))"},
+		[2]string{"then phase[c] := done;", "then phase[c] := working;"})
+	timingCase{check, cli.ExitUsage, refused, blocked}.check(t, leaderReturns)
+}
+
+func TestUndecidedTakeoverIsNeverSafe(t *testing.T) {
+	file := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, 1s]")...)
+	statuses := map[cli.Exit]bool{}
+	for states := 40; states <= 640; states += states / 2 {
+		got := clitest.Run(t, "check", file, "--fencing", "--max-failover", "40s", "--brief", "--max-states", strconv.Itoa(states))
+		if got.Exit == cli.ExitOK || got.Exit == cli.ExitUsage {
+			t.Errorf("with %d states: %+v", states, got)
+		}
+		statuses[got.Exit] = true
+	}
+	if len(statuses) != 2 {
+		t.Errorf("want both an undecided and a violated check, got %v", statuses)
+	}
 }
 
 func TestModelWithTimersShowsItsRunWithoutAFault(t *testing.T) {
@@ -94,6 +115,7 @@ func TestFixDoesNotUndoTheRepairOfAnotherBug(t *testing.T) {
 			rule "Timeout" runs(c, waiting) ==> begin if !FIXED then undefine holder; end; reset(c); end;`))
 	for _, flags := range []string{"", "--fencing", "--property recoverable"} {
 		timingCase{"check FILE --fixed true --brief " + flags, cli.ExitUnsafe, "can get stuck", "--fixed false"}.check(t, file)
+		timingCase{"check FILE --fixed true " + flags, cli.ExitUnsafe, "can get stuck", "--fixed false"}.check(t, file)
 	}
 
 	// A flag that only brings a bug is still undone.

@@ -168,15 +168,14 @@ func LoopOf(c subject.Check, r *report.Report) (subject.Check, bool) {
 	return c, false
 }
 
-// Check decides the requested outage and failover time. safety is the report about safety, and neverFreed
-// is the result of [Confirm]. It returns the report with the worst verdict, to which it adds what the
-// others decided.
-func Check(ctx context.Context, c subject.Check, safety *report.Report, neverFreed bool) (*report.Report, error) {
+// Check decides the requested outage and failover time. safety is the report about safety. It returns
+// the report with the worst verdict, to which it adds what the others decided.
+func Check(ctx context.Context, c subject.Check, safety *report.Report, confirmed Confirmation) (*report.Report, error) {
 	figures, _, err := measure(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	if neverFreed {
+	if confirmed.neverFreed {
 		setBlocked(figures)
 	}
 
@@ -192,7 +191,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, neverFre
 	var decided []report.Requirement
 	var conditions report.CaveatList
 	for _, q := range requirements(&c.Asked) {
-		loop, assumes, err := q.check(ctx, c, figures)
+		loop, assumes, err := q.check(ctx, c, figures, confirmed)
 		if err != nil {
 			return nil, err
 		}
@@ -223,7 +222,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, neverFre
 		r.Notes = append(r.Notes, "whether these durations are safe without any fault is undecided; --timing bounded --faults none checks that")
 	}
 	addCaveats(r, conditions...)
-	if neverFreed {
+	if confirmed.neverFreed {
 		r.Notes = append(r.Notes, blockedNote)
 	}
 	if r != safety {
@@ -288,7 +287,7 @@ const verdictZones = 100_000
 
 // check searches the requirement's loop model. It returns the report, and what the product adds
 // to the model's assumptions.
-func (q requirement) check(ctx context.Context, c subject.Check, figures *report.Availability) (r *report.Report, assumes string, err error) {
+func (q requirement) check(ctx context.Context, c subject.Check, figures *report.Availability, confirmed Confirmation) (r *report.Report, assumes string, err error) {
 	s, err := q.model(c.Config, figures)
 	if err != nil {
 		return nil, "", err
@@ -305,6 +304,9 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 	res, err := loop.Search(ctx, effort)
 	if err != nil {
 		return nil, "", err
+	}
+	if q.property == failsOver && confirmed.limit != nil {
+		res = withoutSafe(res, confirmed.limit)
 	}
 
 	r = loop.Report(res)

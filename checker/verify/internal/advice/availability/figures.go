@@ -29,10 +29,12 @@ const (
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, c)
 	if !c.Library { // tests check the takeover times that the library declares
-		switch neverFreed, contradiction := confirm(ctx, c, a, t.Takeover); {
+		switch confirmed, contradiction := confirm(ctx, c, a, t.Takeover); {
 		case contradiction != nil:
 			setUnknown(a, contradiction)
-		case neverFreed:
+		case a.Longest != "" && (t.TakeoverUndecided || confirmed.limit != nil):
+			setUnknown(a, errUnconfirmed)
+		case confirmed.neverFreed:
 			setBlocked(a)
 			t.Request.Notes = append(t.Request.Notes, blockedNote)
 		}
