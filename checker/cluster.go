@@ -9,7 +9,7 @@ import (
 	"lockcheck/model"
 )
 
-// Distributed searches. See docs/reference/distributed.md.
+// Distributed searches. See docs/reference/proofs.md.
 type (
 	// Cluster has [RunTask] called for the tasks that [Check] waits for.
 	Cluster = bfs.Cluster

@@ -7,5 +7,5 @@
 // bytecode over packed states. Package symmetry computes canonical forms.
 // To write a protocol in Go, use package gomodel instead of implementing System.
 //
-// docs/reference/glossary.md defines the terms that code and output use.
+// docs/guides/check-a-lock.md defines the terms that code and output use.
 package model

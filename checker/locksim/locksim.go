@@ -5,7 +5,7 @@
 // renew, work, write and release. Client C then tests that the lock recovers.
 // The check is repeated with a late rival, a long hold and a brief one, and after C
 // has crashed with the lock.
-// A pass covers only the schedules that ran. See docs/reference/locksim.md.
+// A pass covers only the schedules that ran. See docs/reference/live.md.
 package locksim
 
 import (

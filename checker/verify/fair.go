@@ -56,7 +56,7 @@ func (p *Plan) selectLeadsTo(named []string) error {
 		}
 		return nil
 	case names == nil:
-		return invalid(p.Target.Name + " has neither a leads-to property nor an observe function believes(c); see docs/reference/fairness.md")
+		return invalid(p.Target.Name + " has neither a leads-to property nor an observe function believes(c); see docs/reference/language.md")
 	case len(declared) == 0 && cmp.Or(p.Settings.Params["rounds"], "0") != "0":
 		return invalid(subject.StarvationFreedom + " is about clients that keep requesting the lock; use --rounds 0")
 	}

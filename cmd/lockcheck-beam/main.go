@@ -1,5 +1,5 @@
 // Command lockcheck-beam runs lockcheck's searches and suites on Apache Beam. The
-// same executable is the driver and the worker. See docs/reference/distributed.md.
+// same executable is the driver and the worker. See docs/reference/proofs.md.
 package main
 
 import (

@@ -1,5 +1,5 @@
 // Command lockcheck-cluster runs lockcheck's searches and suites on several hosts,
-// with Temporal as the scheduler. See docs/reference/distributed.md.
+// with Temporal as the scheduler. See docs/reference/proofs.md.
 package main
 
 import (

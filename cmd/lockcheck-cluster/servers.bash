@@ -23,7 +23,7 @@ fail() {
 }
 
 for tool in temporal weed curl; do
-	command -v "$tool" >/dev/null || fail "$tool is not installed; see docs/reference/distributed.md"
+	command -v "$tool" >/dev/null || fail "$tool is not installed; see docs/reference/proofs.md"
 done
 
 # Keep the user's real accounts out of reach.

@@ -90,7 +90,7 @@ func replicationLink(t *testing.T, primary string) (link *proxy.Proxy, host, por
 	return link, host, port
 }
 
-// TestRedisFailover runs the table of docs/guides/fence-with-redis.md. One of two replicas is cut
+// TestRedisFailover runs the table of docs/guides/adopt-fencing.md. One of two replicas is cut
 // off, A acquires the lock, and a replica is promoted.
 func TestRedisFailover(t *testing.T) {
 	t.Parallel()
@@ -99,7 +99,7 @@ func TestRedisFailover(t *testing.T) {
 		wait          int
 		promotesOther bool
 	}
-	guide := readFile(t, "../../docs/guides", "fence-with-redis.md")
+	guide := readFile(t, "../../docs/guides", "adopt-fencing.md")
 	concurrently(t, 3, map[string]setup{
 		"persistence": {config: []any{"appendonly", "yes", "appendfsync", "always"}},
 		// The long lag keeps load from ending the window.

@@ -129,13 +129,13 @@ func TestFencedSQLOnPostgres(t *testing.T) {
 func TestManualSQLOnMySQL(t *testing.T) {
 	t.Parallel()
 	addr := startMySQL(t)
-	option := regexp.MustCompile("`(\\S+)` in go-sql-driver").FindStringSubmatch(readFile(t, "../../docs/reference", "code.md"))
+	option := regexp.MustCompile("`(\\S+)` in go-sql-driver").FindStringSubmatch(readFile(t, "../../docs/guides", "adopt-fencing.md"))
 	if option == nil {
 		t.Fatal("the manual names no option for go-sql-driver")
 	}
 	db := openMySQL(t, addr, option[1])
 	openFencedAccount(t, db)
-	blocks := sqlBlocks(t, "docs/reference/code.md", "MySQL")
+	blocks := sqlBlocks(t, "docs/guides/adopt-fencing.md", "MySQL")
 	addVersion, fenced := blocks[0], blocks[1]
 
 	t.Run("update first", func(t *testing.T) {

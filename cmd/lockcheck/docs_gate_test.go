@@ -11,7 +11,7 @@ import (
 func TestDocsGateQuotesItsScript(t *testing.T) {
 	script, err := os.ReadFile("testdata/script/gate.txtar")
 	noError(t, err)
-	guide := manual(t)["../../docs/guides/gate-a-pull-request.md"]
+	guide := manual(t)["../../docs/guides/compare-in-ci.md"]
 	blocks := regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(guide, -1)
 	if len(blocks) == 0 {
 		t.Fatal("the guide has no examples")

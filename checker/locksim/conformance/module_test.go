@@ -68,7 +68,7 @@ func noError(t *testing.T, err error) {
 }
 
 func TestDocsExample(t *testing.T) {
-	blocks := regexp.MustCompile("(?s)```(?:go|text)\n(.*?)```").FindAllStringSubmatch(read(t, root+"/docs/reference/locksim.md"), 3)
+	blocks := regexp.MustCompile("(?s)```(?:go|text)\n(.*?)```").FindAllStringSubmatch(read(t, root+"/docs/reference/live.md"), 3)
 	example, want, repair := blocks[0][1], blocks[1][1], blocks[2][1]
 	m := newModule(t)
 	m.write("lock_test.go", example)

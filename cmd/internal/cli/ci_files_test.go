@@ -40,12 +40,12 @@ func TestFilesForCI(t *testing.T) {
 		}
 		documents[name] = string(text)
 	}
-	text, err := os.ReadFile("../../../docs/reference/ci.md")
+	text, err := os.ReadFile("../../../docs/guides/compare-in-ci.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(text), -1) {
-		documents["docs/reference/ci.md, example "+string(rune('1'+i))] = m[1]
+		documents["docs/guides/compare-in-ci.md, example "+string(rune('1'+i))] = m[1]
 	}
 	compare, _, err := cli.Commands().Find([]string{"compare"})
 	if err != nil {

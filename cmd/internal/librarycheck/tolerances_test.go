@@ -53,10 +53,10 @@ func (f firstUnsafe) confirm(t *testing.T) {
 	}
 }
 
-// TestTolerances derives the figures of docs/reference/tolerances.md from its formulas
+// TestTolerances derives the figures of docs/catalogue/tolerances.md from its formulas
 // and checks that the verdict changes exactly there.
 func TestTolerances(t *testing.T) {
-	page := clitest.ReferencePage(t, "tolerances.md")
+	page := clitest.CataloguePage(t, "tolerances.md")
 	documented := func(format string, args ...any) {
 		if row := fmt.Sprintf(format, args...); !strings.Contains(page, row) {
 			t.Errorf("tolerances.md lacks the row %s", row)

@@ -14,7 +14,7 @@ import (
 	"lockcheck/specs"
 )
 
-// realBugs has the cases of docs/reference/real-bugs.md as topics. go generate rewrites it.
+// realBugs has the cases of docs/catalogue/real-bugs.md as topics. go generate rewrites it.
 //
 //go:embed real-bugs.json
 var realBugs []byte

@@ -35,9 +35,9 @@ func bugMechanisms(t *testing.T) map[string][]string {
 	return mechanisms
 }
 
-// TestRealBugs runs the commands of docs/reference/real-bugs.md.
+// TestRealBugs runs the commands of docs/catalogue/real-bugs.md.
 func TestRealBugs(t *testing.T) {
-	commands := caseCommand.FindAllStringSubmatch(clitest.ReferencePage(t, "real-bugs.md"), -1)
+	commands := caseCommand.FindAllStringSubmatch(clitest.CataloguePage(t, "real-bugs.md"), -1)
 	mechanisms := bugMechanisms(t)
 	for _, m := range effort.NamedRows(t, commands, func(m []string) string { return m[3] },
 		"ttl --faults pause --property no-stale-write",
@@ -69,7 +69,7 @@ func TestRealBugs(t *testing.T) {
 // TestRealBugsAreComplete checks that every case has a bug and a fix, linked
 // sources, and no command that TestRealBugs would overlook.
 func TestRealBugsAreComplete(t *testing.T) {
-	page := clitest.ReferencePage(t, "real-bugs.md")
+	page := clitest.CataloguePage(t, "real-bugs.md")
 	for _, section := range strings.Split(page, "\n### ")[1:] {
 		title, _, _ := strings.Cut(section, "\n")
 		if !strings.Contains(section, "\n# bug: ") || !strings.Contains(section, "\n# fix: ") {
@@ -91,7 +91,7 @@ func TestRealBugsAreComplete(t *testing.T) {
 
 func TestIndexOfRealBugs(t *testing.T) {
 	cases := regexp.MustCompile("(?s)\n### ([^\n]+)\n\n(.*?)(?: Sources?: |\n\n```).*?# bug: UNSAFE\n([^\n]+)")
-	page := clitest.ReferencePage(t, "real-bugs.md")
+	page := clitest.CataloguePage(t, "real-bugs.md")
 	var bugs []listing.Topic
 	for _, m := range cases.FindAllStringSubmatch(page, -1) {
 		bugs = append(bugs, listing.Topic{Title: m[1], Text: m[2], Command: m[3]})

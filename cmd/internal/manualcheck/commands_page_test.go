@@ -50,7 +50,7 @@ func TestCommandsPage(t *testing.T) {
 		page.WriteString(commandSection(c, shared))
 	}
 	page.WriteString("\n## Shared flags\n" + flagTable(shared))
-	clitest.CompareGolden(t, "../../../docs/reference/commands.md", page.String())
+	clitest.CompareGolden(t, "../../../docs/catalogue/commands.md", page.String())
 }
 
 const commandsIntroduction = "<!-- Generated from the commands' help by go generate ./cmd/lockcheck. Do not edit. -->\n" +
@@ -58,7 +58,7 @@ const commandsIntroduction = "<!-- Generated from the commands' help by go gener
 	"This page lists the commands with their flags and exit statuses. `lockcheck COMMAND --help` adds a description\n" +
 	"and examples, and says which of the [shared flags](#shared-flags) the command takes.\n\n" +
 	"A protocol's own settings, such as `--ttl 30s` or `--clients 3`, are flags too; `lockcheck show NAME` lists them.\n" +
-	"The values of `--faults` are on the [page about faults](faults.md).\n\n"
+	"The values of `--faults` are on the [page about checks](../guides/check-a-lock.md#faults).\n\n"
 
 // errorStatuses ends the exit statuses in every command's help. The page states them once.
 const errorStatuses = ", 2 invalid arguments or input, 70 a bug in lockcheck."

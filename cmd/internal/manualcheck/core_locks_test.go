@@ -12,14 +12,14 @@ import (
 	"lockcheck/specs"
 )
 
-// coreCell is one verdict of docs/reference/core-locks.md, with its row's reason.
+// coreCell is one verdict of docs/catalogue/core-locks.md, with its row's reason.
 type coreCell struct{ protocol, fault, verdict, reason string }
 
 func readCoreCells(t *testing.T) []coreCell {
 	t.Helper()
 	var cells []coreCell
 	var header []string
-	page := proofTable.ReplaceAllString(clitest.ReferencePage(t, "core-locks.md"), "")
+	page := proofTable.ReplaceAllString(clitest.CataloguePage(t, "core-locks.md"), "")
 	for line := range strings.Lines(page) {
 		if !strings.HasPrefix(line, "| ") {
 			continue
@@ -36,7 +36,7 @@ func readCoreCells(t *testing.T) []coreCell {
 	return cells
 }
 
-// TestCoreLocks holds the core protocols to docs/reference/core-locks.md, whose
+// TestCoreLocks holds the core protocols to docs/catalogue/core-locks.md, whose
 // verdicts come from the products' sources and are never generated.
 func TestCoreLocks(t *testing.T) {
 	cells := readCoreCells(t)

@@ -52,7 +52,7 @@ func TestCoreProofs(t *testing.T) {
 		text += "| `" + row.Protocol + "` | " + strings.Join(faults[checker.Holds], ", ") + " | " + strings.Join(faults[checker.Undecided], ", ") + " |\n"
 	}
 
-	page := clitest.ReferencePage(t, "core-locks.md")
+	page := clitest.CataloguePage(t, "core-locks.md")
 	if !*clitest.Update {
 		if !strings.Contains(page, text) {
 			t.Errorf("core-locks.md lacks this table; run this test with -update\n%s", text)
@@ -60,7 +60,7 @@ func TestCoreProofs(t *testing.T) {
 		return
 	}
 	page = proofTable.ReplaceAllString(page, "${1}"+text+"${2}")
-	if err := os.WriteFile("../../../docs/reference/core-locks.md", []byte(page), 0o644); err != nil {
+	if err := os.WriteFile("../../../docs/catalogue/core-locks.md", []byte(page), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -16,20 +16,20 @@ import (
 	"lockcheck/model/effort"
 )
 
-// galleryEntry matches a picture in docs/reference/pictures.md and the command below it.
+// galleryEntry matches a picture in docs/guides/draw-a-counterexample.md and the command below it.
 var galleryEntry = regexp.MustCompile("\\]\\(\\.\\./(gallery/[^)]*)\\)\n\n`lockcheck ([^`]*)`")
 
 // TestGallery redraws the pictures in the docs. Run it with -update to rewrite them.
 func TestGallery(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	t.Chdir("../../..")
-	page, err := os.ReadFile("docs/reference/pictures.md")
+	page, err := os.ReadFile("docs/guides/draw-a-counterexample.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	entries := galleryEntry.FindAllStringSubmatch(string(page), -1)
 	if files, _ := filepath.Glob("docs/gallery/*.svg"); len(files) == 0 || len(files) != len(entries) {
-		t.Errorf("docs/reference/pictures.md shows %d of %d pictures", len(entries), len(files))
+		t.Errorf("docs/guides/draw-a-counterexample.md shows %d of %d pictures", len(entries), len(files))
 	}
 	for _, m := range entries {
 		got := clitest.Run(t, append(clitest.Words(t, m[2]), "--quiet")...)

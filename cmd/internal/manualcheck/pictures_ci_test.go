@@ -17,7 +17,7 @@ import (
 
 func picturesPage(t *testing.T) string {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/reference/pictures.md")
+	page, err := os.ReadFile("../../../docs/guides/draw-a-counterexample.md")
 	if err != nil {
 		t.Fatal(err)
 	}

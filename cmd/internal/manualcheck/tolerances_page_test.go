@@ -18,7 +18,7 @@ import (
 	"lockcheck/specs"
 )
 
-// TestTolerancesPage compares the product table of docs/reference/tolerances.md with what
+// TestTolerancesPage compares the product table of docs/catalogue/tolerances.md with what
 // `lockcheck threshold` prints. With -update it rewrites the table.
 func TestTolerancesPage(t *testing.T) {
 	entries, err := specs.Entries()
@@ -27,7 +27,7 @@ func TestTolerancesPage(t *testing.T) {
 	}
 	standalone := []string{"k8s-lease", "dynamodb-lock", "fenced-lock", "pg-advisory", "mongodb", "sqs", "patroni"}
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool { return e.Base == "" && !slices.Contains(standalone, e.Name) })
-	page := clitest.ReferencePage(t, "tolerances.md")
+	page := clitest.CataloguePage(t, "tolerances.md")
 	table := "| product | settings | work | pause | outage | failover | delay | drift | broken by one |\n|---|---|---|---|---|---|---|---|---|\n"
 	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redisson") {
 		row := toleranceRow(t, e.Name)
@@ -43,7 +43,7 @@ func TestTolerancesPage(t *testing.T) {
 	}
 	if *clitest.Update {
 		page = generated.ReplaceAllLiteralString(page, table)
-		if err := os.WriteFile("../../../docs/reference/tolerances.md", []byte(page), 0o644); err != nil {
+		if err := os.WriteFile("../../../docs/catalogue/tolerances.md", []byte(page), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}

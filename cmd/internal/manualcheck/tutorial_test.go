@@ -17,9 +17,8 @@ var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n
 func TestTutorial(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	for _, page := range []string{
-		"guides/check-your-settings.md", "guides/fence-with-redis.md", "guides/model-your-lock.md", "guides/model-your-clocks.md",
-		"guides/model-your-waiters.md",
-		"reference/results.md", "reference/timing.md", "reference/ci.md", "reference/config.md", "reference/proofs.md",
+		"guides/check-a-lock.md", "guides/compare-in-ci.md", "guides/your-durations.md", "guides/config-files.md",
+		"guides/adopt-fencing.md", "guides/model-your-lock.md", "reference/proofs.md",
 	} {
 		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/"+page) })
 	}

@@ -29,10 +29,10 @@ func CompareGolden(t *testing.T, file, text string) {
 	}
 }
 
-// ReferencePage returns the text of a page in docs/reference.
-func ReferencePage(t *testing.T, name string) string {
+// CataloguePage returns the text of a page in docs/catalogue.
+func CataloguePage(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile("../../../docs/reference/" + name)
+	text, err := os.ReadFile("../../../docs/catalogue/" + name)
 	if err != nil {
 		t.Fatal(err)
 	}
