@@ -14,6 +14,9 @@ import (
 // configEcho matches the lines in which a suite says what it read from a file.
 var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n`)
 
+// newModel matches a command that writes a Murphi model, and captures the name of its file.
+var newModel = regexp.MustCompile(`\binit --model (\S+\.murphi)`)
+
 func TestTutorial(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	for _, page := range []string{
@@ -30,7 +33,7 @@ var commentedStatus = map[string]cli.Exit{"": 0, "SAFE": 0, "UNSAFE": 1, "exit 0
 
 // followTutorial runs each sh block, applies each diff block to the model, saves each yaml or python
 // block and whole model under the name before it, and looks for the lines of each text block in the last
-// output, or in the error of a command that exits 2.
+// output, or in the error of a command that exits 2. The model is the one that `init --model` wrote last.
 func followTutorial(t *testing.T, file string) {
 	read := func(name string) string {
 		text, err := os.ReadFile(name)
@@ -48,6 +51,7 @@ func followTutorial(t *testing.T, file string) {
 	t.Chdir(t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
+	model := "mine.murphi"
 	var last clitest.Output
 	statuses := map[cli.Exit]int{}
 	for _, block := range regexp.MustCompile("(?s)(?:`([\\w.-]+)`:\n\n)?```(\\w+)\n(.*?)```").FindAllStringSubmatch(page, -1) {
@@ -62,14 +66,17 @@ func followTutorial(t *testing.T, file string) {
 					t.Fatalf("%sexit status %d\n%s%s", line, last.Exit, last.Out, last.Err)
 				}
 				statuses[last.Exit]++
+				if match := newModel.FindStringSubmatch(command); match != nil {
+					model = match[1]
+				}
 			}
 		case "diff":
 			before := regexp.MustCompile(`(?m)^(\+.*\n|.)`).ReplaceAllString(body, "")
 			after := regexp.MustCompile(`(?m)^(-.*\n|.)`).ReplaceAllString(body, "")
-			if strings.Count(read("mine.murphi"), before) != 1 {
+			if strings.Count(read(model), before) != 1 {
 				t.Fatalf("the diff does not apply:\n%s", body)
 			}
-			write("mine.murphi", strings.Replace(read("mine.murphi"), before, after, 1))
+			write(model, strings.Replace(read(model), before, after, 1))
 		case "yaml", "python":
 			if block[1] != "" {
 				write(block[1], body)
@@ -77,7 +84,7 @@ func followTutorial(t *testing.T, file string) {
 		case "murphi":
 			if strings.HasSuffix(block[1], ".murphi") {
 				write(block[1], body)
-			} else if !strings.Contains(read("mine.murphi"), body) {
+			} else if !strings.Contains(read(model), body) {
 				t.Errorf("the model does not contain:\n%s", body)
 			}
 		case "text":
