@@ -35,7 +35,7 @@ func compileText(t *testing.T, text string) *vm.Program {
 }
 
 // Each abstraction is that of a slightly different model, and breaks one step of the argument in
-// docs/internals/engine.md.
+// model/vm/README.md.
 func TestSimulatesRefusesWrongAbstractions(t *testing.T) {
 	const noStep, noHarm = "no step leads", "a failure or violation is missing"
 	invariants := []string{"low"}

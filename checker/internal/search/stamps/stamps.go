@@ -1,5 +1,5 @@
 // Package stamps reduces the states of a model whose job reads before it writes. It derives a model
-// in which all stale reads have one number. docs/internals/engine.md says why that is sound.
+// in which all stale reads have one number. README.md says why that is sound.
 package stamps
 
 import (

@@ -10,7 +10,7 @@ import (
 	"lockcheck/model/vm"
 )
 
-// A proof without stalls runs on the views of projected states. docs/internals/engine.md has the argument,
+// A proof without stalls runs on the views of projected states. README.md has the argument,
 // which needs one projection for all sizes that keeps the named clients.
 
 var errStalls = &Unsupported{What: "a model without stalls that every number of clients can forget"}
