@@ -1,5 +1,5 @@
 // Package roles finds the rules, durations and variables of a model by what they are for.
-// docs/reference/language.md defines the roles.
+// docs/reference/language.md defines the roles, and specs/README.md those of the library.
 //
 // It supports lockcheck's own packages and is no part of the API: any release may change it.
 package roles
