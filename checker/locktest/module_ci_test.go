@@ -69,9 +69,9 @@ func TestGate(t *testing.T) {
 
 func TestWaiterOfTheManualFromAnotherModule(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	page, err := os.ReadFile("../../docs/reference/go-api.md")
+	example, err := os.ReadFile("../../model/gomodel/example_waiter_test.go")
 	noError(t, err)
-	model := regexp.MustCompile("type watch [^`]*").Find(page)
+	model := regexp.MustCompile("(?s)type watch .*").Find(example)
 	dir := userModule(t)
 	noError(t, os.WriteFile(filepath.Join(dir, "waiter_test.go"), append([]byte(waiterTests), model...), 0o644))
 

@@ -42,6 +42,14 @@ type Table struct {
 // faults alone, and under all together. It needs no test, but at least one Go model.
 //
 // It takes the options of [verify.CheckModel]. [verify.Faults] selects the rows.
+//
+// A Go model's cell says UNSAFE if it violates the model's first property, or one about lost data
+// such as no-stale-write. A lesser harm has its own word, such as "overlap" for two holders or
+// "stuck" for any goal.
+//
+// A SAFE that misses a Reachable is marked "partial", because the condition may need another
+// fault. If the row with the most faults misses it, that cell is not decided. A step that never
+// fires gets a note, but does not make a cell partial.
 func Compare(ctx context.Context, locks []Lock, options ...verify.Option) (*Table, error) {
 	req, err := tableRequest(locks, options)
 	if err != nil {

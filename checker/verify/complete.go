@@ -25,6 +25,9 @@ type Details struct {
 // Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
 // the selected details and, after an untimed UNSAFE for which durations were
 // given or of a user's model with timers, the timed result.
+//
+// That takes many further searches, so it often costs more than the verdict. Their budgets
+// count states and transitions instead of seconds, so every machine gives the same result.
 func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
 	if r.Result.PlainTypes != nil {
 		return p.completePlain(ctx, r, d)

@@ -21,9 +21,24 @@ import (
 // The report has the verdict and a shortest counterexample for each violated property.
 // For a SAFE, its Exposure says what the faults do that the options left out.
 //
-// The options may select faults, properties, deadlocks and [Fair], and limit the search. One that
+// It takes the options [Faults], [Properties], [Fair], [MaxStates] and [Timeout], and the fields
+// MaxDepth, First, Deadlock, Workers, Memory, InMemory and Progress of a [Request]. A setting that
 // needs a Murphi model, such as [Timed], gives a [*RequestError]. An invalid model, or a
 // function of it that panics or is found not to be deterministic, gives an error too.
+//
+// A Deadlock such as new(checker.DeadlockStuck) ignores faults and optional steps. It also reports
+// a run in which everyone has finished, so prefer [gomodel.Model.Recoverable].
+//
+// After a violation the search ends at a budget, which is larger while lost data is undecided. It
+// continues if [Properties] names an undecided property or "all".
+//
+// Further searches qualify the verdict. After a SAFE, each other fault is tried alone and with the
+// selected ones, and is listed as undecided if its search exceeds a budget. After a counterexample
+// with a fault, the model is tried without any.
+//
+// lockcheck cannot tell whether a model's functions have changed, so a search can use the disk but
+// cannot be resumed. For the same reason, the report's checksum covers only the start states and
+// the sentences.
 func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Option) (*report.Report, error) {
 	req := NewRequest(options...)
 	if err := cmp.Or(refuseMurphiSettings(req), validate(&req)); err != nil {

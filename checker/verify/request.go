@@ -20,7 +20,7 @@ type (
 	//
 	// Its fields are the flags of lockcheck check, such as Faults, Pause, Outage, Properties,
 	// Fencing and ConfigFiles, with the protocol's own in Params. Each [Option] sets one.
-	// docs/reference/go-api.md lists them.
+	// [request.Request] describes them.
 	Request = request.Request
 	// Limits say how far a search goes and which resources it may use.
 	Limits = request.Limits

@@ -43,7 +43,7 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 }
 
 // An Option changes a request. For a field that has no option here, pass a
-// function literal.
+// function literal, such as func(r *verify.Request) { r.MaxDepth = new(20) }.
 type Option func(*Request)
 
 // NewRequest returns the default request with the options applied in order.
@@ -56,6 +56,7 @@ func NewRequest(options ...Option) Request {
 }
 
 // Faults selects the faults: "none", "all", or a list such as "pause=1,crash".
+// A second Faults replaces the first.
 func Faults(list string) Option {
 	return func(r *Request) { r.Faults = list }
 }

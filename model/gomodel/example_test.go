@@ -33,25 +33,6 @@ func Example() {
 	//   5. A writes [VIOLATION]
 }
 
-// The function waiter, in docs/reference/go-api.md, misses a release. Its timeout is Optional.
-func ExampleModel_Recoverable() {
-	r, err := verify.CheckModel(context.Background(), waiter(false))
-	if err != nil {
-		log.Fatal(err)
-	}
-	if err := out.TextVerdict(os.Stdout, r, out.TextOptions{Brief: true}); err != nil {
-		log.Fatal(err)
-	}
-	// Output:
-	// UNSAFE  a run can get stuck, with the goal "A-acquires" out of reach
-	//
-	//   1. A finds the lock taken
-	//   2. B releases the lock [VIOLATION]
-	//   3. A starts to watch the lock [STILL STUCK]
-	//
-	// Stuck at  Released=true, Phase=2; the rest as at the start
-}
-
 func TestLocks(t *testing.T) {
 	locktest.Baseline(t, "testdata/locks.json", []locktest.Lock{
 		locktest.Model("lease", lease(false)),
@@ -67,9 +48,18 @@ func TestManualShowsTheseExamples(t *testing.T) {
 		noError(t, err)
 		return margin.ReplaceAllString(string(text), "")
 	}
-	sources := read("lock_test.go") + read("example_test.go") + read("observe/lock_test.go") + read("observe/lease_test.go")
+	var sources string
+	for _, name := range []string{
+		"example_test.go", "example_waiter_test.go", "observe/lock_test.go", "observe/lease_test.go",
+		"../../checker/verify/example_test.go",
+	} {
+		sources += read(name)
+	}
 	blocks := regexp.MustCompile("(?s)```\\w*\n(.*?)```").FindAllStringSubmatch(read("../../docs/reference/go-api.md"), -1)
-	for _, block := range blocks[:7] {
+	if len(blocks) == 0 {
+		t.Fatal("the page has no example")
+	}
+	for _, block := range blocks {
 		if !strings.Contains(sources, block[1]) || strings.Count(block[1], "\n") >= 50 {
 			t.Errorf("this block is too long or untested:\n%s", block[1])
 		}

@@ -8,6 +8,8 @@
 //
 // The search calls a model's functions from several goroutines and in any order.
 // They must depend only on the state that they get, and change nothing else.
+// A check tests that on 1,000 states within 50 steps of the start, which it visits
+// again in other orders.
 package gomodel
 
 import (
@@ -27,6 +29,8 @@ const (
 // A Model is a protocol whose state is the struct S. The fields of S may be
 // booleans, integers, and arrays and structs of those. Traces print a boolean or
 // integer with its String method, if it has one. S may take up to 1,024 bytes.
+// The search stores only the bits that each field needs, so an int takes no more
+// room than a uint8.
 //
 // A finished model may be checked any number of times, also concurrently.
 type Model[S any] struct {
@@ -45,7 +49,16 @@ func New[S any](name string, start S, more ...S) *Model[S] {
 // is true, and effect then changes that state into the next one. Traces show the
 // sentence, such as "A acquires the lock".
 //
-// For an action that has several possible outcomes, add a step for each.
+// The party is a client's name, [Service] or [Storage]. For an action that has several
+// possible outcomes, add a step for each. If several counterexamples are equally short,
+// a result prefers fewer faults, and then the steps that were added first.
+//
+// In a full trace, each step has an id such as C7. The letter is its party: C for a client,
+// S for the service and D for storage. The number counts the calls of Step and [Model.Fault].
+// A fault has no id.
+//
+// If a property holds, the result names the steps that never fired or never changed the
+// state, unless they are optional or only follow a fault that the check left out.
 func (m *Model[S]) Step(party, sentence string, guard func(S) bool, effect func(*S)) {
 	m.def.Steps = append(m.def.Steps, definition.Step[S]{
 		Label: label(sentence), Party: party, Guard: guard, Effect: effect, Conditions: len(m.def.Conditions),
@@ -79,7 +92,9 @@ func (m *Model[S]) Optional() {
 // Invariant requires that a condition holds in every reachable state.
 //
 // A model needs at least one property: an invariant or a [Model.Recoverable]. Add the
-// most severe first, because a result shows the first that is violated.
+// most severe first, because a result shows the first that is violated. A name from the
+// library, such as no-stale-write, mutual-exclusion or recoverable, gets the library's
+// wording, so use it only with that meaning.
 func (m *Model[S]) Invariant(name string, holds func(S) bool) {
 	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Invariant: true, Holds: holds})
 }
@@ -88,6 +103,8 @@ func (m *Model[S]) Invariant(name string, holds func(S) bool) {
 // steps lead to a state in which goal is true. Faults and [Model.Optional] steps do not
 // count, but any other step does, even a timeout. Only a check with
 // [lockcheck/checker/verify.Fair] requires that runs do reach the goal, and so finds a livelock.
+//
+// The goal is decided only once the search has seen every state.
 func (m *Model[S]) Recoverable(name string, goal func(S) bool) {
 	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Recoverable: true, Holds: goal})
 }
@@ -100,6 +117,10 @@ func (m *Model[S]) Reachable(name string, holds func(S) bool) {
 
 // Client makes traces show when a party believes that it holds the lock, and when
 // it really does. It does not affect the verdict.
+//
+// In a picture, the client's lane has a bar while it holds the lock, and a paler one
+// while it owns the lock without believing so. A paused client is drawn as paused
+// until its own next step.
 func (m *Model[S]) Client(party string, believes, holds func(S) bool) {
 	m.def.Clients = append(m.def.Clients, definition.Client[S]{Label: label(party), Believes: believes, Holds: holds})
 }
