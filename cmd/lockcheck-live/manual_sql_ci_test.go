@@ -136,7 +136,7 @@ func TestManualSQLOnMySQL(t *testing.T) {
 	db := openMySQL(t, addr, option[1])
 	openFencedAccount(t, db)
 	blocks := sqlBlocks(t, "docs/guides/adopt-fencing.md", "MySQL")
-	addVersion, fenced := blocks[0], blocks[1]
+	fenced, addVersion := blocks[0], blocks[1]
 
 	t.Run("update first", func(t *testing.T) {
 		if lost, orders := lostUpdates(t, db, fenced); lost != 0 || orders != 20 {

@@ -68,7 +68,11 @@ func noError(t *testing.T, err error) {
 }
 
 func TestDocsExample(t *testing.T) {
-	blocks := regexp.MustCompile("(?s)```(?:go|text)\n(.*?)```").FindAllStringSubmatch(read(t, root+"/docs/reference/live.md"), 3)
+	_, section, _ := strings.Cut(read(t, root+"/docs/reference/live.md"), "\n## Go locks in `go test`\n")
+	blocks := regexp.MustCompile("(?s)```(?:go|text)\n(.*?)```").FindAllStringSubmatch(section, 3)
+	if len(blocks) != 3 {
+		t.Fatalf("found %d blocks, want the example, its failure and its repair", len(blocks))
+	}
 	example, want, repair := blocks[0][1], blocks[1][1], blocks[2][1]
 	m := newModule(t)
 	m.write("lock_test.go", example)
