@@ -54,8 +54,9 @@ func (c *source) keyPattern(s span, depth int) string {
 	}
 	if parts := c.split(s, "+"); len(parts) > 1 {
 		var text strings.Builder
-		for _, part := range parts {
-			text.WriteString(c.keyPattern(part, depth+1))
+		text.WriteString(c.keyPattern(parts[0], depth+1))
+		for _, part := range parts[1:] { // a constant after the prefix may be a secret, so it is not followed
+			text.WriteString(c.keyPattern(part, max(depth+1, maxKeyDepth)))
 		}
 		return text.String()
 	}

@@ -33,6 +33,7 @@ var keyedCalls = []scenario{
 	one("redis", "a.py", "r.set('redis://me:hunter2@host/job', t, nx=True, ex=9)", "--ttl 9s | @host/job"),
 	one("redis", "a.py", "r.set('"+strings.Repeat("é", 99)+"', t, nx=True, ex=9)", "--ttl 9s | is "+strings.Repeat("é", 60)+"*"),
 	one("redis", "a.js", "const P = 'job:'\nr.set(P + id + ':run', 'hunter2', 'EX', 9, 'NX')", "--ttl 9s | its key is job:*:run"),
+	one("redis", "a.js", "const K = 'hunter2'\nr.set('job:' + K, t, 'EX', 9, 'NX')", "--ttl 9s | its key is job:*"),
 	one("redis", "a.js", "r.set(`job:${sign({id}, 'hunter2')}`, t, 'EX', 9, 'NX')", "--ttl 9s | its key is job:*"),
 	one("redis", "a.js", "r.sendCommand(['SET', 'job', 'hunter2', 'NX', 'EX', '9'])", "--ttl 9s | its key is job"),
 	one("redis", "a.go", `r.SetNX(ctx, fmt.Sprintf("job:%d", id), "hunter2", 9*time.Second)`, "--ttl 9s | its key is job:*"),
