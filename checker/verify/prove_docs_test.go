@@ -16,9 +16,9 @@ import (
 	"lockcheck/specs"
 )
 
-var updateDocs = flag.Bool("update", false, "rewrite the table in docs/reference/proofs.md")
+var updateDocs = flag.Bool("update", false, "rewrite the table in specs/proof/README.md")
 
-// TestTableOfProofs compares the manual with the proofs of the library's safe
+// TestTableOfProofs compares the table with the proofs of the library's safe
 // protocols. A quick run only looks for each row, and the level extended repeats the proofs
 // of the queues.
 func TestTableOfProofs(t *testing.T) {
@@ -41,7 +41,7 @@ func TestTableOfProofs(t *testing.T) {
 			if effort.Includes(t, effort.Exhaustive) || *updateDocs || effort.Includes(t, effort.Extended) && slices.Contains(queueLocks, name) {
 				row = proofRow(t, name)
 			}
-			const page = "../../docs/reference/proofs.md"
+			const page = "../../specs/proof/README.md"
 			text, err := os.ReadFile(page)
 			if err != nil {
 				t.Fatal(err)
