@@ -20,7 +20,7 @@ import (
 // A fixTrial forces a race on servers with their default settings, and sees the harm. It then does
 // only what some sentences of the catalogue say, and sees none.
 type fixTrial struct {
-	row       string // the first cell of its row in docs/guides/adopt-fencing.md
+	row       string // the first cell of its row in docs/catalogue/fixes.md
 	run       func(*testing.T)
 	sentences []string // verbatim; if you change one, make the trial follow the new words
 }
@@ -87,7 +87,7 @@ func TestEveryFixHasEvidence(t *testing.T) {
 
 	var documented []string
 	tableRow := regexp.MustCompile(`(?m)^\| ([^|]+ \| (run|read|model)) \|`)
-	for _, row := range tableRow.FindAllStringSubmatch(readFile(t, "../../docs/guides", "adopt-fencing.md"), -1) {
+	for _, row := range tableRow.FindAllStringSubmatch(readFile(t, "../../docs/catalogue", "fixes.md"), -1) {
 		documented = append(documented, row[1])
 	}
 	slices.Sort(rows)

@@ -138,7 +138,6 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-// docs/reference/live.md lists these.
 func TestUnsupportedRacesAreRefused(t *testing.T) {
 	for _, check := range []string{
 		"ttl --faults duplicate", "ttl --faults stale-leader", "ttl-fencing --faults stale-leader", "redlock --nodes 3 --faults reap",
