@@ -49,7 +49,8 @@ func (v Version) conditions(r *report.Report) *conditionKeys {
 func (v Version) withWarnings(texts []string, caveats report.CaveatList) []string {
 	all := append([]string{}, texts...)
 	if v < 2 {
-		all = slices.Concat(all, caveats.Warnings().Texts(), caveats.Of(report.CaveatCode).Texts())
+		all = append(all, caveats.Warnings().Texts()...)
+		all = append(all, caveats.Of(report.CaveatCode).Texts()...)
 	}
 	return all
 }
