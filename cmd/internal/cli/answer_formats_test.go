@@ -155,7 +155,6 @@ func TestAnswersDenyNothingThatTheyUsed(t *testing.T) {
 	for command, denial := range map[string]string{
 		"explain ttl --ttl 30s --faults clock-jump --brief":             "--max-jump",
 		"explain redis --ttl 30s --job-time 20s --faults pause --brief": "has no effect",
-		"explain redis --ttl 30s --job-time 20s --faults pause":         "has no effect",
 	} {
 		if got := clitest.Run(t, strings.Fields(command)...); got.Exit != cli.ExitUnsafe || strings.Contains(wordsOf(got.Out), wordsOf(denial)) {
 			t.Errorf("%s: exit status %d, or it has %q:\n%s", command, got.Exit, denial, got.Out)

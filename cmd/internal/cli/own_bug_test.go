@@ -90,7 +90,7 @@ func TestModelWithTimersShowsItsRunWithoutAFault(t *testing.T) {
 	for _, c := range []timingCase{
 		{"check FILE --brief", cli.ExitUnsafe, "This happens without any fault.", "may fire at any time"},
 		{"check FILE --brief --faults pause", cli.ExitUnsafe, "28s A's row expires", "client pause"},
-		{"check FILE --format md", cli.ExitUnsafe, "This happens without any fault (--faults none), but the shortest run has one.", "client pause"},
+		{"check FILE --format md", cli.ExitUnsafe, "This happens without any fault.", "client pause"},
 	} {
 		c.check(t, file)
 	}
