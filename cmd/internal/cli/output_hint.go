@@ -80,7 +80,8 @@ func (a *app) splitOutputFlags(cmd *cobra.Command, formats []string) (rest []str
 		}
 		name, isLong := strings.CutPrefix(flag, "--")
 		format := formatNamed(name)
-		if !isLong || cmd.Flag(name) != nil || !slices.Contains(formats, format) || !isOutput(file, format) {
+		isUnknownFlag := isLong && cmd.Flag(name) == nil
+		if !isUnknownFlag || !slices.Contains(formats, format) || !isOutput(file, format) {
 			rest = append(rest, a.args[i])
 			continue
 		}

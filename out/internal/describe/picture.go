@@ -94,7 +94,8 @@ func faultSizes(r *report.Report, lasted map[string]time.Duration) (sizes []stri
 		}
 		bound, err := time.ParseDuration(fault.Length)
 		isSingle := fault.Budget != nil && *fault.Budget == 1
-		if r.Result.Verdict == checker.Unsafe && err == nil && isSingle && lasted[fault.Kind] == bound {
+		lastsToBound := err == nil && lasted[fault.Kind] == bound
+		if r.Result.Verdict == checker.Unsafe && isSingle && lastsToBound {
 			name = strings.Replace(name, "up to ", "", 1)
 		}
 		sizes = append(sizes, name)
@@ -126,8 +127,8 @@ func otherDurations(r *report.Report) (flags []string) {
 
 	for _, d := range r.Config.Durations {
 		matters := !d.Unused && !d.Idle && d.Value != "0s" && d.Value != "0%"
-		sizesFault := strings.HasPrefix(d.Flag, "max-")
-		if d.Default && matters && !sizesFault && !slices.Contains(named, d.Flag) {
+		isNamed := slices.Contains(named, d.Flag) || strings.HasPrefix(d.Flag, "max-") // those size a fault
+		if d.Default && matters && !isNamed {
 			flags = append(flags, "--"+d.Flag+" "+cmp.Or(d.Short, d.Value))
 		}
 	}

@@ -26,27 +26,25 @@ func Annotations(w io.Writer, c *report.Comparison) error {
 		}
 		b.WriteString(command(level, finding.InRepository(c, f.At()), "lockcheck: "+f.Check.Name, message(c, f)))
 	}
-	for _, text := range finding.TableWarnings(c.Matrix) {
-		if total++; total <= maxAnnotations {
-			b.WriteString(command("warning", report.Place{}, "lockcheck", text))
+	annotate := func(line string) {
+		total++
+		if total <= maxAnnotations {
+			b.WriteString(line)
 		}
+	}
+	for _, text := range finding.TableWarnings(c.Matrix) {
+		annotate(command("warning", report.Place{}, "lockcheck", text))
 	}
 	for i := range c.Checks {
 		for _, n := range finding.Involved(&c.Checks[i], c.RepositoryPath) {
-			if total++; total <= maxAnnotations {
-				b.WriteString(command("warning", finding.InRepository(c, n.At), "lockcheck: "+c.Checks[i].Name, n.Text))
-			}
+			annotate(command("warning", finding.InRepository(c, n.At), "lockcheck: "+c.Checks[i].Name, n.Text))
 		}
 	}
 	if text := finding.Surplus(c); text != "" {
-		if total++; total <= maxAnnotations {
-			b.WriteString(command("warning", finding.InRepository(c, report.Place{File: c.Baseline}), "lockcheck", text))
-		}
+		annotate(command("warning", finding.InRepository(c, report.Place{File: c.Baseline}), "lockcheck", text))
 	}
 	for _, n := range finding.Notices(c) {
-		if total++; total <= maxAnnotations {
-			b.WriteString(command("notice", finding.InRepository(c, n.At), "lockcheck: "+n.Checks, strings.Join(n.Texts, "\n")))
-		}
+		annotate(command("notice", finding.InRepository(c, n.At), "lockcheck: "+n.Checks, strings.Join(n.Texts, "\n")))
 	}
 	if more := total - maxAnnotations; more > 0 {
 		b.WriteString(command("notice", report.Place{}, "lockcheck", report.Number(int64(more))+" more: see the summary of the job"))

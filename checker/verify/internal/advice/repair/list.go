@@ -40,7 +40,8 @@ func (s *Search) AddRemedies(ctx context.Context, original subject.Check, r *rep
 		// Users expect a declared repair to work, such as a watchdog, so its failure is worth
 		// listing. The failure of a candidate that we only guessed is not.
 		helps := remedy.Property == checker.Holds || remedy.NeedsFault
-		if !helps && !s.candidates[set[0]].declared || s.restoresABug(ctx, t) {
+		isWorthListing := helps || s.candidates[set[0]].declared
+		if !isWorthListing || s.restoresABug(ctx, t) {
 			continue
 		}
 		if t.invalid != nil { // the verdict stands, whatever is wrong with a repair
