@@ -29,10 +29,12 @@ func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
 		refused = "no run of the model shows that a timer frees the lock"
 	)
 	extended := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, 1s]")...)
-	recording := filepath.Join(t.TempDir(), "run.json")
+	t.Run("recorded", func(t *testing.T) {
+		t.Chdir(t.TempDir())
+		timingCase{check + " --report json=run.json", cli.ExitUnsafe, blocked, "is not too short"}.check(t, extended)
+		timingCase{"replay run.json", cli.ExitUnsafe, "fails-over is violated", ""}.check(t, extended)
+	})
 	for _, c := range []timingCase{
-		{check + " --report json=" + recording, cli.ExitUnsafe, blocked, "is not too short"},
-		{"replay " + recording, cli.ExitUnsafe, "fails-over is violated", ""},
 		{"graph FILE --fencing --max-failover 40s", cli.ExitOK, "still blocked", ""},
 		{"compare FILE --no-cache --fencing --max-failover 40s --expect safe", cli.ExitUnsafe, "stays blocked", ""},
 		{"threshold FILE --fencing --brief=false", cli.ExitOK, "After a kill or dead machine, the lock stays blocked", "unknown"},

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"html"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -28,6 +29,14 @@ func pictureSays(t *testing.T, command string, wanted ...string) {
 			t.Errorf("%s: want %q in %.1500s", command, want, text)
 		}
 	}
+}
+
+// modelInWorkingFolder writes a model, and returns a name for it that has no space.
+func modelInWorkingFolder(t *testing.T, text string) string {
+	t.Helper()
+	folder, name := filepath.Split(clitest.WriteModel(t, text))
+	t.Chdir(folder)
+	return name
 }
 
 func TestTimedPictureHasItsDurations(t *testing.T) {
@@ -75,7 +84,7 @@ func TestOtherViewsOfATimedRunHaveItsDurations(t *testing.T) {
 }
 
 func TestPictureNamesAWritesTokenOnce(t *testing.T) {
-	starter := clitest.WriteModel(t, specs.Starter)
+	starter := modelInWorkingFolder(t, specs.Starter)
 	pictureSays(t, "graph "+starter, "accepts A's write with token 1: the highest so far was 2")
 	pictureSays(t, "graph "+starter+" --fencing", "rejects A's write with token 1: it is older than token 2")
 	pictureSays(t, "graph ttl-fencing", "rejects A's write: token 1 is older than token 2")
@@ -87,6 +96,6 @@ func TestPictureTakesNoOtherDurationForTheRenewal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	model := clitest.WriteModel(t, strings.ReplaceAll(string(starter), "HEARTBEAT", "UPDATE"))
+	model := modelInWorkingFolder(t, strings.ReplaceAll(string(starter), "HEARTBEAT", "UPDATE"))
 	pictureSays(t, "graph "+model+" --pause 45s", "a lease of 30s", "!renewed every")
 }
