@@ -294,7 +294,8 @@ func TestFourteenthReleaseFilesOpen(t *testing.T) {
 		own      = "check own.murphi --deadlock stuck --quiet"
 	)
 	expect(0, suite, table, redisson+"15s", fenced, own, own+" --clients 3", "check redis --config take.js#takeInvoice --max-failover 40s")
-	expect(1, redisson+"25s", own+" --batch=false", "check my-heartbeat.murphi --quiet", "check redis --config take.js --max-failover 40s")
+	expect(1, redisson+"25s", own+" --batch=false", "check my-heartbeat.murphi --quiet")
+	expect(2, "check redis --config take.js --max-failover 40s") // its other lock fails
 	expect(1, "replay failed-release-v2.json", "replay failed-unlock.json", "replay lost-update.json my-lock.murphi")
 
 	expectAfterEdit(1, suite, "take.js", `"EX", 30`, `"EX", 3`)
