@@ -23,10 +23,13 @@ func MapHas(m *report.Map, answer string) bool {
 func MapFacts(m *report.Map) Facts {
 	r := m.Question
 	facts := Facts{}.With("Cells", mapMethod(m)).With("Refused", mapRefusals(m)...)
+	isNew := func(caveat string) bool {
+		return !slices.ContainsFunc(r.Assumptions, func(clause string) bool { return report.Assumed(clause, "").Sentences == caveat })
+	}
 	return append(facts, Request(r)...).
 		With("Assumes", r.Assumptions...).
 		With("One cell", cellCommand(m)).
-		With("Caveat", Caveats(r)...).
+		With("Caveat", filter(Caveats(r), isNew)...).
 		With("Note", r.Notes...)
 }
 
