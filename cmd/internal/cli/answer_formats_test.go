@@ -25,6 +25,9 @@ func opening(t *testing.T, format, output string) string {
 	for _, end := range ends {
 		output, _, _ = strings.Cut(output, end)
 	}
+	if format == "md" || format == "svg" { // tags split lines, and enclose a dollar sign in Markdown
+		output = markup.ReplaceAllString(output, " ")
+	}
 	return wordsOf(output)
 }
 
@@ -100,7 +103,7 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 		{"check redlock --nodes 3 --ttl 8s --job-time 3s --clock-jump 2s", "text md html", "the client's other steps take no time (--work)"},
 		{"check" + redisPy + " --pause 25s", "text md html", threadLocal},
 		{"threshold" + redisPy + " --pause 5s", "text md", threadLocal},
-		{"threshold" + redisPy + " --pause 5s --vary max-pause", "text", threadLocal},
+		{"threshold" + redisPy + " --faults pause=1 --vary max-pause", "text", threadLocal},
 		{"threshold redis-py --timeout 90s", "text md", "limits the search. The lease checked is 30s; set yours with --ttl."},
 		{"explain" + redisPy + " --faults pause,crash --brief", "text", threadLocal},
 		{"explain ttl --brief", "text", atomic},
