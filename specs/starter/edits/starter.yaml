@@ -500,7 +500,7 @@
     - ["runs(c, waiting) &", "runs(c, waiting) & !asleep[c] &"]
     - ["note_request(c); end;", "note_request(c); if !isundefined(holder) & holder != c then asleep[c] := true; wakes[holder] := true; end; end;"]
     - ["    reset(c);", "if wakes[c] then clear asleep; end; reset(c);"]
-    - ["note_end(c);", "note_end(c); asleep[c] := false; wakes[c] := false;"]
+    - ["token[c] := 0; note_end(c);", "token[c] := 0; note_end(c); asleep[c] := false; wakes[c] := false;"]
   checks:
     - {flags: --fencing --faults none}
     - {flags: --fencing --faults crash=1, violates: recoverable}
@@ -783,7 +783,7 @@
     - ["note_start();", "note_start(); revision := 0; clear seen;"]
     - ["note_read(c, data);", "note_read(c, data); seen[c] := revision;"]
     - ["sent[c].pending := true;", "sent[c].pending := true; sent[c].seen := seen[c];"]
-    - ["note_end(c);", "note_end(c); seen[c] := 0;"]
+    - ["token[c] := 0; note_end(c);", "token[c] := 0; note_end(c); seen[c] := 0;"]
     - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & revision < TOP ==>"]
     - ["if accepts(sent[c].token) then", "if sent[c].seen = revision then revision := revision + 1;"]
     - ["note_reject(sent[c].stamp);", ""]
