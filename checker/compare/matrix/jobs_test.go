@@ -72,3 +72,20 @@ func TestOnlyASafeThatNeedsTheDefaultJobIsMarked(t *testing.T) {
 		}
 	}
 }
+
+// Advice repeats a cell's request, so it would be about a job that the user did not ask for.
+func TestTryingALongJobLeavesTheCellsAsTheyWere(t *testing.T) {
+	table := decide(t, Request{Protocols: []string{"ttl", "zkqueue"}, Request: verify.Request{Pause: "25s", Params: map[string]string{"ttl": "30s"}}})
+	ttl := table.rows[0]
+	if err := table.tryLongJobs(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {
+		t.Fatal(err)
+	}
+	if !ttl.NeedsShortJob {
+		t.Fatal("no long job was tried")
+	}
+	for _, c := range ttl.faultCells() {
+		if job := c.request.Request.Params[ttl.column.workFlag()]; job != "" {
+			t.Errorf("the cell %s has a job of %s", c.Faults, job)
+		}
+	}
+}

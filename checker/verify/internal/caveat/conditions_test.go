@@ -8,6 +8,8 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
 )
 
 type flags = map[string]string
@@ -125,5 +127,29 @@ func TestRenewedLeaseAssumesRenewalsAndNotAShortJob(t *testing.T) {
 	r := checkLibrary(t, "ttl", verify.Request{Faults: "none", Params: flags{"renewal": "checked"}})
 	if got := r.CaveatList.Of(report.CaveatAssumed); len(got) != 1 || got[0].Text != "SAFE assumes that renewals come in time unless a fault stops or delays them." {
 		t.Errorf("got %v", got)
+	}
+}
+
+// The check has no faults, so only the safe part can bring a fault's conditions.
+func TestSafePartHasTheConditionsOfItsFaults(t *testing.T) {
+	for _, c := range []struct {
+		lock, fault, condition string
+	}{
+		{"zkqueue-fencing", "pause", "czxid"},
+		{"zkqueue-fencing", "restart", "the ensemble keeps its data"},
+		{"ttl", "crash", "finishes within the lease"},
+	} {
+		p := plan(library(c.lock), "faults=none")
+		config := &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
+		r := &report.Report{}
+		caveat.AddConditionsOfSafePart(config, r, c.fault)
+
+		isWanted := func(condition report.Condition) bool { return strings.Contains(condition.Text, c.condition) }
+		if !slices.ContainsFunc(r.OtherConditions, isWanted) {
+			t.Errorf("%s with %s: want %q in %v", c.lock, c.fault, c.condition, r.OtherConditions)
+		}
+		if config.Enables(c.fault) {
+			t.Errorf("%s: the check itself has gained the fault %s", c.lock, c.fault)
+		}
 	}
 }

@@ -1,0 +1,62 @@
+package availability
+
+import (
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+)
+
+// None of these rows needs a search.
+func TestDeclaredTakeoverMustNotPrecedeTheEarliest(t *testing.T) {
+	for _, c := range []struct {
+		name              string
+		declared, setback string
+		earliest          string
+		isRefused         bool
+	}{
+		{"later", "31s", "", "30s", false},
+		{"equal", "30s", "", "30s", false},
+		{"earlier", "29.999s", "", "30s", true},
+		{"equal without the clock's step", "35s", "5s", "30s", false},
+		{"later only by the clock's step", "34s", "5s", "30s", true},
+		{"nothing is declared", "", "", "30s", false},
+		{"beyond what the search tries", "25h", "", "never", false},
+	} {
+		declared := &report.Availability{Longest: c.declared, Waits: []report.Wait{{Longest: c.declared, Setback: c.setback}}}
+		got, err := confirm(t.Context(), subject.Check{}, declared, c.earliest)
+		if (err != nil) != c.isRefused || got != (Confirmation{}) {
+			t.Errorf("%s: got %+v, %v", c.name, got, err)
+		}
+	}
+}
+
+func TestUnconfirmedTakeoverIsNeverSafe(t *testing.T) {
+	limit := &checker.Limit{}
+	safe := &checker.Result{Verdict: checker.Safe, Properties: []checker.PropertyResult{{Decision: checker.Holds}}}
+	open := withoutSafe(safe, limit)
+	if open.Verdict != checker.Incomplete || open.Limit != limit || open.Properties[0].Decision != checker.Undecided {
+		t.Errorf("got %+v", open)
+	}
+	if safe.Verdict != checker.Safe || safe.Properties[0].Decision != checker.Holds {
+		t.Errorf("the original, which may be cached, became %+v", safe)
+	}
+
+	if got := withoutSafe(&checker.Result{Verdict: checker.Unsafe}, limit); got.Verdict != checker.Unsafe {
+		t.Errorf("a violation became %v", got.Verdict)
+	}
+}
+
+func TestBlockedLockKeepsOnlyTheWaitOfACleanExit(t *testing.T) {
+	a := &report.Availability{Longest: "30s", Waits: []report.Wait{
+		{After: []report.Stop{report.StopExit}, Longest: "0s"},
+		{After: []report.Stop{report.StopExit, report.StopKill}, Longest: "30s"},
+	}}
+	setBlocked(a)
+	never := []bool{a.Waits[0].Never, a.Waits[1].Never}
+	if !slices.Equal(never, []bool{false, true}) || a.Longest != "" {
+		t.Errorf("got %+v", a)
+	}
+}
