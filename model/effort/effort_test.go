@@ -96,3 +96,17 @@ func TestFirstRowsKeepEveryOutcome(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheHighestLevelHasEveryLargeRow(t *testing.T) {
+	letter := func(row string) byte { return row[0] }
+	rows := strings.Fields("a0 b1 a2 a3 b4 c5")
+	for level, want := range map[string]string{"extended": "a0 b1 a3 c5", "exhaustive": "a0 b1 a2 a3 b4 c5"} {
+		t.Setenv(variable, level)
+		if testing.Short() {
+			want = "a0 b1 a3 c5"
+		}
+		if got := strings.Join(EveryNth(t, 3, rows, letter), " "); got != want {
+			t.Errorf("at the level %s the sample is %s, want %s", level, got, want)
+		}
+	}
+}

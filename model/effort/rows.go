@@ -94,3 +94,17 @@ func RowCount(t *testing.T, byLevel ...int) int {
 	}
 	return Size(byLevel...)
 }
+
+// LargeRows returns few below the level Exhaustive, and otherwise all.
+func LargeRows[T any](t *testing.T, few, all []T) []T {
+	if sweepLevel() >= Exhaustive {
+		return all
+	}
+	reportOmission(t, Exhaustive)
+	return few
+}
+
+// EveryNth is [SampleRows] for rows that are too slow for CI. It samples below the level Exhaustive.
+func EveryNth[T any, O comparable](t *testing.T, n int, all []T, outcome func(T) O) []T {
+	return LargeRows(t, withEachOutcome(all, outcome, func(i int) bool { return i%n == 0 }), all)
+}
