@@ -18,7 +18,7 @@ import (
 
 // The oldest release is first. Only the last has recorded verdicts.
 var (
-	releases    = []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"}
+	releases    = []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0"}
 	lastRelease = releases[len(releases)-1]
 )
 
