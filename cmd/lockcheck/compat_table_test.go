@@ -1,0 +1,162 @@
+package main
+
+// storedFiles has a row for each release, with the commands that its samples must still pass.
+var storedFiles = map[string][]storedCommands{
+	"0.1.0": {
+		exits(0, "compare suite.yaml", "compare suite.yaml --baseline baseline.json").printing("6 checks"),
+		exits(1, "replay race.json", "replay race.itf.json").printing("no-stale-write is violated after 13 steps"),
+		unsafe("replay race-in-time.json"),
+		exits(0, "replay steps.json", "replay steps.itf.json").printing("2 steps"),
+		exits(1, "check own.murphi", "replay own.json own.murphi").printing("one-holder is violated after 2 steps"),
+	},
+
+	// The my-* models include library parts, so they depend on the names in those.
+	"0.2.0": {
+		replays("curator-timed.json", "etcd-fair.json", "invariant.itf.json", "k8s-lease.json", "my-row-lease.json my-row-lease.murphi",
+			"redisson.json", "redlock.json", "terraform.json", "ttl.json", "zkqueue.json"),
+		unsafeModels("my-row-lease.murphi", "my-ttl.murphi", "my-zkqueue.murphi", "starter.murphi"),
+	},
+
+	"0.3.0": {
+		suitePasses("suite.yaml", "suite.yaml --baseline baseline.json"),
+		replays("consul-short-lease.json", "curator-pause.json", "k8s-pause.itf.json", "liquibase.json", "mongodb.json",
+			"patroni-pause.json", "redlock-clock-jump.json", "sqs.json", "ttl.json", "zkqueue.json"),
+	},
+
+	"0.4.0": {
+		suitePasses("suite.yaml", "suite.yaml --baseline baseline.json"),
+		replays("consul-failover.json", "dynamodb-outage.itf.json", "etcd-outage.json", "k8s-outage-v2.json", "patroni-outage.json",
+			"redlock-clock-jump.json", "ttl-v2.json"),
+		unsafeModels("my-redlock.murphi", "my-ttl.murphi", "my-zkqueue.murphi"),
+	},
+
+	"0.5.0": {
+		suitePasses("lockcheck.yaml --baseline baseline.json"),
+		replays("chubby-two-writes.json", "k8s-silent-v2.json", "lost-update.json", "my-heartbeat.json my-heartbeat.murphi",
+			"pg-advisory.itf.json", "ttl-failover.json"),
+		unsafeModels("my-etcd.murphi", "my-heartbeat.murphi", "my-redlock.murphi", "my-ttl.murphi", "my-zkqueue.murphi"),
+	},
+
+	"0.6.0": {
+		suitePasses("lockcheck.yaml --baseline baseline.json"),
+		replays("herd.itf.json", "pg-lost-update.json", "redlock-jump.json", "redlock-timed-v2.json"),
+		unsafeModels("my-redisson.murphi", "my-redlock.murphi", "my-redsync.murphi"),
+	},
+
+	"0.7.0": {
+		suitePasses("suite.yaml"),
+		exits(0, "compare ttl,ttl-fencing,my-lock.murphi --faults pause,clock-jump,duplicate"+tableBaseline).printing("PASSED"),
+		replays("redlock-token.json", "reverted-write-v2.json"),
+		unsafeModels("my-lock.murphi", "my-redlock.murphi"),
+	},
+
+	// TestReleaseGoModelKeepsItsResults runs this release's Go program.
+	"0.8.0": {
+		suitePasses("suite.yaml", "suite.yaml --baseline suite-baseline.json"),
+		exits(0, "compare ttl,ttl-fencing,my-lock.murphi"+tableBaseline).printing("PASSED"),
+		replays("curator-job-time.json", "etcd-stale-leader-v2.json", "write-timeout.json", "zkqueue-no-recheck.json"),
+		unsafeModels("my-lock.murphi", "my-redis.murphi"),
+		exits(0, "check --brief my-cas.murphi").printing("SAFE"),
+	},
+
+	"0.9.0": {
+		exits(0, table9+" --fencing",
+			"check my-zkqueue.murphi --fencing --recheck no --lost timer-keeps-node --faults partition=1 --property no-stale-write --quiet"),
+		exits(1, table9, "check my-redlock.murphi --quiet", "replay no-lock-v2.json"),
+		exits(0, "check redisson --ttl 30s --pause 15s"+json2).withKeysOf("safe-with-fix-v2.json"),
+	},
+
+	"0.10.0": {
+		exits(0, table10, suiteGate, fencedTTL),
+		exits(1, "check my-lock.murphi --quiet", "check my-heartbeat.murphi --quiet", "replay job-time-v2.json"),
+		exits(0, fencedTTL).after(ownPart("guard")),
+		exits(1, table10, suiteGate).after(ownPart("guard"), replace("own.murphi", `("newest-was-issued")[^;]*`, "$1 true")),
+	},
+
+	"0.11.0": {
+		exits(0, own11, table11+" --fencing", suiteGate),
+		exits(1, table11, "replay implied-renewal-v2.json"),
+		exits(1, "check my-lock.murphi --quiet", "check my-heartbeat.murphi --quiet", "check my-zkqueue.murphi --quiet"),
+		// Both flags imply a breaker.
+		exits(1, own11+" --break-after 10s", own11+" --notice logged"),
+		exits(0, own11+" --break-after 10s --breaker off", own11+" --notice logged --breaker off"),
+	},
+
+	"0.12.0": {
+		exits(0, fenced, fenced+" --workload rmw --reads fenced", table12+" --fencing", jumps12+"2s", suiteGate),
+		exits(1, fenced+" --index plain", fenced+" --workload rmw", table12, jumps12+"40s"),
+		exits(1, "check my-heartbeat.murphi --quiet", "check my-ttl.murphi --quiet", "replay index-v2.json my-lock.murphi", "replay clock-jump.json"),
+		exits(0, fenced).after(ownPart("observer")),
+		exits(1, fenced).after(ownPart("observer"), replace("my-lock.murphi", `version := version \+ 1;`, "")),
+	},
+
+	"0.13.0": {
+		exits(0, ownStuck, fenced, table13+" --fencing", suiteGate),
+		exits(1, ownStuck+" --wake forgets", table13),
+		exits(1, fenced+" --property no-cross-resource-stale-write", fenced+" --bug late-write", "check my-lock.murphi --fencing --faults crash --quiet"),
+		exits(1, "check my-heartbeat.murphi --quiet", "check my-zkqueue.murphi --quiet"),
+		exits(1, "replay findings-v2.json my-lock.murphi", "replay no-lock.itf.json my-lock.murphi", "replay deadlock.json own.murphi"),
+		exits(0, fenced).after(ownPart("observer")),
+		exits(1, ownStuck).after(replace("own.murphi", "--! final", "")),
+		exits(0, ownStuck+" --wake forgets").after(replace("own.murphi", " optional", "")),
+	},
+
+	"0.14.0": {
+		exits(0, suiteGate, table14, redisson14+"15s", fenced, ownStuck, ownStuck+" --clients 3", "check redis --config take.js#takeInvoice --max-failover 40s"),
+		exits(1, redisson14+"25s", ownStuck+" --batch=false", "check my-heartbeat.murphi --quiet"),
+		exits(2, "check redis --config take.js --max-failover 40s"), // its other lock fails
+		exits(1, "replay failed-release-v2.json", "replay failed-unlock.json", "replay lost-update.json my-lock.murphi"),
+		exits(1, suiteGate).after(replace("take.js", `"EX", 30`, `"EX", 3`)),
+		exits(1, suiteGate).after(replace("take.js", `new Redis\(\);`, `$0 redis.set("mail", token, "EX", 45, "NX");`)),
+		exits(1, fenced).after(replace("my-lock.murphi", "note_leave_early", "note_leave")),
+		exits(1, table14).after(replace("my-lock.murphi", `if READS = fenced then newest := token\[c\]; end;`, "")),
+		exits(0, ownStuck).after(replace("own.murphi", "role deferred", "role optional")),
+		exits(1, ownStuck).after(replace("own.murphi", "role deferred", "optional")),
+		exits(1, fenced+" --workload rmw").after(ownPart("observer")),
+		exits(0, fenced+" --workload rmw --reads fenced").after(ownPart("observer")),
+	},
+
+	"0.15.0": {
+		exits(0, fenced, table15, suiteGate, takeover15+" --fixed true", "code curator --parent container"),
+		exits(1, "check my-lock.murphi --faults pause --quiet", takeover15),
+		replays("curator-sequence-v2.json", "local-copy-v2.json my-lock.murphi"),
+		exits(1, fenced).after(replace("my-lock.murphi", `phase\[c\] := closing;`, "$0 note_end(c);")),
+		exits(1, table15).after(replace("my-lock.murphi", `GUARD = none \| t >= newest`, "true")),
+		exits(2, suiteGate).after(replace("Billing.java", `ofSeconds\(30\)`, "ofSeconds(3)")), // its other lock passes
+		exits(1, suiteGate).after(replace("tasks.py", "timeout=30", "timeout=3")),
+		exits(1, suiteGate).after(replace("rate.py", `ex=1\)`, "ex=2)")),
+
+		exits(0, "threshold redis-py --config tasks.py"+json2).withKeysOf("threshold-v2.json"),
+		exits(0, "check redis-py --config tasks.py --pause 5s"+json2).printing(`"kind": "code"`),
+		exits(0, "check node-redlock --config take.ts --max-failover 2m"+json2).printing(`"kind": "config"`, "retryDelay"),
+		exits(0, "explain ttl-fencing --faults none"+json2, smallMap+json2).printing(`"conditions"`),
+		exits(0, "compare ttl --faults none -o t.csv").writing("t.csv", "protocol,"),
+		exits(0, "compare ttl --faults none -o t.xml").writing("t.xml", "<testsuite"),
+		exits(0, smallMap+" -o m.svg").writing("m.svg", "<svg"),
+		exits(0, "check ttl --faults none -o r.htm").writing("r.htm", "<html"),
+		exits(0, "graph ttl -o race.dot").writing("race.dot", "digraph lockcheck"),
+	},
+}
+
+// The commands that the table repeats. A number names the release whose samples they fit.
+const (
+	json2         = " --format json --json-version 2"
+	tableBaseline = " --baseline lockcheck-baseline.json"
+	suiteGate     = "compare suite.yaml --baseline suite-baseline.json"
+	fenced        = "check my-lock.murphi --fencing --faults pause --quiet"
+	fencedTTL     = "check my-ttl.murphi --fencing --faults pause --quiet"
+	ownStuck      = "check own.murphi --deadlock stuck --quiet"
+	smallMap      = "map ttl --faults pause=1 --x ttl=10s..20s:2 --y max-pause=5s..15s:2"
+
+	table9     = "compare zkqueue,my-lock.murphi --faults pause" + tableBaseline
+	table10    = "compare my-lock.murphi,own.murphi --faults pause" + tableBaseline
+	table11    = "compare my-lock.murphi" + tableBaseline
+	own11      = "check own.murphi --faults pause --quiet"
+	table12    = "compare my-lock.murphi --clients any --faults none,pause" + tableBaseline
+	jumps12    = "compare redis,zkqueue --faults none --baseline clock-jump-baseline.json --clock-jump "
+	table13    = "compare my-lock.murphi --faults pause,crash --clients 2" + tableBaseline
+	table14    = "compare my-lock.murphi --fencing --faults pause --clients 2" + tableBaseline
+	redisson14 = "check redisson --config Jobs.java --lockWatchdogTimeout 30s --quiet --pause "
+	table15    = "compare my-lock.murphi,ttl-fencing --expect no-data-loss --fencing --faults pause" + tableBaseline
+	takeover15 = "check my-heartbeat.murphi --fencing --max-failover 40s --quiet"
+)
