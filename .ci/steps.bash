@@ -1,5 +1,6 @@
 # Runs the functions step_NAME of .ci/run, in turn or side by side. The first failure ends all.
 
+root=$PWD
 work=$(mktemp -d)
 job_logs=() # of the running background jobs, by process id
 
@@ -71,18 +72,11 @@ test_pattern() {
 	printf '^%s$\n' "$@" | sed 's,/,$/^,g' | paste -sd '|'
 }
 
-# named_tests TEST... -- GO-TEST-ARGS... also fails if a test is missing or skipped, so that
-# renaming one does not drop it from CI.
-named_tests() {
-	local names=() name output
-	while [ "$1" != -- ]; do
-		names+=("$1")
-		shift
-	done
-	output=$(go test -v -count 1 -timeout 30m -run "$(test_pattern "${names[@]}")" "${@:2}" 2>&1) || fail "$output"
-	for name in "${names[@]}"; do
-		grep -F -e "--- PASS: $name (" <<<"$output" || fail "$output"$'\n'"$name did not run"
-	done
-	# A test also passes if its subtests skip, as they may on a busy machine.
-	grep -F -e '--- SKIP' <<<"$output" || true
+# tests_without_skips EXCUSE GO-TEST-ARGS... also fails if a whole test or script is skipped, unless the
+# reason matches the regular expression EXCUSE. So a level or a missing program cannot drop it from CI.
+tests_without_skips() {
+	local events
+	events=$(mktemp -p "$work")
+	"$root/.ci/tool" gotestsum --format standard-quiet --hide-summary skipped --jsonfile "$events" -- "${@:2}"
+	awk -v excuse="$1" -f "$root/.ci/skipped.awk" "$events"
 }

@@ -16,10 +16,10 @@ jobs:
       fail-fast: false
       matrix:
         steps:
-          - tests standard_tests
+          - tests
           - tools lint api portability
           - tools race
-          - tools sweeps
+          - tools sweeps generated_code
           - tools live
           - tools locksim beam cluster
           - tools browser

@@ -19,6 +19,7 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/command"
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // These tests run real clients with the settings that lockcheck threshold recommends, through
@@ -83,6 +84,7 @@ var errTwoHolders = errors.New("there were two holders in a partition that lockc
 func loadExplains(err error, busy bool) bool { return busy && !errors.Is(err, errTwoHolders) }
 
 func TestLoadNeverExplainsTwoHolders(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	holder, rival := holderProcess{}, holderProcess{acquired: make(chan time.Time, 1)}
 	rival.acquired <- time.Now()
 	if err := expectNeverTwo(t, holder, rival, time.Now(), time.Hour); err == nil || loadExplains(err, true) {
@@ -136,6 +138,7 @@ func goHolderOf(product string) func(*testing.T) []string {
 func isDataFrame(data []byte) bool { return len(data) > 9 && data[3] == 0 }
 
 func TestAdviceForEtcd(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	concurrently(t, 2, map[string]client{
 		"released kinds": {"etcd-go --ttl 5", 3 * time.Second, serverOf(server.Etcd), goHolderOf("etcd"), isDataFrame, false},

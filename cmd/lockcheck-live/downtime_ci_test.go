@@ -16,6 +16,7 @@ import (
 	"go.etcd.io/etcd/client/v3/concurrency"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // These tests run the catalogue's claims about what a fault of the server does to a holder.
@@ -43,6 +44,7 @@ func etcdClientOf(t *testing.T, s *server.Server) *clientv3.Client {
 }
 
 func TestRestartOfEtcdGivesASecondHolder(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	s, ctx := ownServer(t, server.Etcd)
 	acquire := func() (session *concurrency.Session, token int64) {
@@ -93,6 +95,7 @@ func TestRestartOfEtcdGivesASecondHolder(t *testing.T) {
 }
 
 func TestClockJumpDoesNotExpireAZooKeeperSession(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	s, ctx := ownServer(t, server.ZooKeeper)
 	stepped, err := s.UseSteppedClock()
@@ -122,6 +125,7 @@ func TestClockJumpDoesNotExpireAZooKeeperSession(t *testing.T) {
 }
 
 func TestClockJumpDoesNotFreeAnAdvisoryLock(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	s, ctx := ownServer(t, server.Postgres)
 	stepped, err := s.UseSteppedClock()

@@ -112,6 +112,8 @@ func TestExamples(t *testing.T) {
 	}, func(t *testing.T, c exampleCase) {
 		if c.schedule == "-" {
 			effort.SkipBelow(t, effort.Exhaustive)
+		} else if c.file != "redis_lock.py" {
+			effort.SkipBelow(t, effort.Extended)
 		}
 		if _, err := exec.LookPath("consul"); err != nil && strings.Contains(c.flags, "consul") {
 			t.Skip(err)

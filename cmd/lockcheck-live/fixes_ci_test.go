@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -28,6 +29,7 @@ type fixTrial struct {
 var fixTrials = slices.Concat(redisFixes, watchdogFixes, redisServerFixes, sessionLockFixes, rowFixes, replicationFixes, etcdFixes, zooKeeperFixes, twoResourceFixes)
 
 func TestFixes(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	for _, trial := range fixTrials {
 		t.Run(trial.row, trial.run)

@@ -12,6 +12,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
+	"lockcheck/model/effort"
 )
 
 var redisServerFixes = []fixTrial{
@@ -93,6 +94,7 @@ func replicationLink(t *testing.T, primary string) (link *proxy.Proxy, host, por
 // TestRedisFailover runs the table of docs/guides/adopt-fencing.md. One of two replicas is cut
 // off, A acquires the lock, and a replica is promoted.
 func TestRedisFailover(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	type setup struct {
 		config        []any

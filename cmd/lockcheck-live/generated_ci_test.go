@@ -14,6 +14,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // generate runs lockcheck code and returns the directory with its files.
@@ -29,6 +30,7 @@ func generate(t *testing.T, args string) string {
 // TestGeneratedClients runs testdata/clients under the race detector. An overlay
 // supplies the generated packages that it imports.
 func TestGeneratedClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	overlay := map[string]string{}
 	for name, args := range map[string]string{
 		"redis":     "ttl-fencing --renewal checked --ttl 3s",

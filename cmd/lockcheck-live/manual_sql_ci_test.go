@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // sqlBlocks returns the statements of each SQL block in a section of the manual.
@@ -127,6 +128,7 @@ func TestFencedSQLOnPostgres(t *testing.T) {
 }
 
 func TestManualSQLOnMySQL(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	addr := startMySQL(t)
 	option := regexp.MustCompile("`(\\S+)` in go-sql-driver").FindStringSubmatch(readFile(t, "../../docs/guides", "adopt-fencing.md"))

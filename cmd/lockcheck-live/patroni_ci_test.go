@@ -24,9 +24,11 @@ import (
 
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 func TestAdviceForPatroni(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	followPatroniAdvice(t, "patroni --ttl 20 --loop_wait 2 --retry_timeout 3 --etcd-addresses 3", time.Second, atRenewal)
 }

@@ -197,6 +197,7 @@ func (c plantedCase) check(t *testing.T, test liveTest) {
 }
 
 func testPlanted(t *testing.T, cases map[string]plantedCase, test func(*testing.T, string) liveTest) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	keys := map[string]string{}
 	for key := range cases {

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/redis/go-redis/v9"
+
+	"lockcheck/model/effort"
 )
 
 // everyWriteError lets PostgreSQL fail a version check's first write with each kind of SQLSTATE.
@@ -73,6 +75,7 @@ func (r *recipeRun) reseedsCounter(t *testing.T, command []string, recipe string
 
 // In SQLite, an open result set blocks every writer.
 func TestJavaVersionCheckRetriesOnSQLite(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	dir := t.TempDir()
 	noError(t, runIn(".", program, "code", "ttl", "--part", "version-check", "--language", "java", "-o", dir))

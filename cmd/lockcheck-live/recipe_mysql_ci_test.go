@@ -13,6 +13,7 @@ import (
 	_ "github.com/go-sql-driver/mysql" // registers the driver "mysql"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // needMySQL skips a test unless mysqld is MySQL. Debian's is MariaDB.
@@ -38,6 +39,7 @@ func openMySQL(t *testing.T, addr, options string) *sql.DB {
 // TestMySQLRecipes runs `lockcheck code mysql --part recipe` in each language, with its own schema.
 // The workers have the callers fresh and manual of [recipeWorker], and Python's has transaction too.
 func TestMySQLRecipes(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	t.Run("MySQL", func(t *testing.T) { testMySQLRecipes(t, startMySQL(t)) })
 	t.Run("MariaDB", func(t *testing.T) { testMySQLRecipes(t, startOrSkip(t, server.MariaDB).Addr) })

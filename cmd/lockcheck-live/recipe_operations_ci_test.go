@@ -14,6 +14,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // TestRecipeOperations changes a row or the lock's name while a job of a fenced recipe runs.
@@ -23,6 +24,9 @@ func TestRecipeOperations(t *testing.T) {
 	prefixes := map[string]string{"etcd-go": "/accounts/", "curator": "/accounts/", "kazoo": "/accounts/", "redis": "account:", "redisson": ""}
 	for name, prefix := range prefixes {
 		t.Run(name, func(t *testing.T) {
+			if name != "etcd-go" && name != "kazoo" {
+				effort.SkipBelow(t, effort.Extended)
+			}
 			c := recipeCases[name]
 			file, text := printRecipe(t, name)
 			r := newRecipeRun(t, c, text)
@@ -48,6 +52,7 @@ func TestRecipeOperations(t *testing.T) {
 // The model's guard in-store checks only the lock. The recipes with that guard also check that the
 // row is unchanged, because the lock does not exclude a DELETE, or a holder of another name.
 func TestInStoreRecipeOperations(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	renamings := map[string]*strings.Replacer{
 		"consul-go": strings.NewReplacer("/.lock", "/.renamed"),
@@ -82,6 +87,7 @@ func TestInStoreRecipeOperations(t *testing.T) {
 
 // The advisory lock's job also locks its row, so other writers wait for it.
 func TestAdvisoryRecipeOperations(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	c := recipeCases["pg-advisory"]
 	file, text := printRecipe(t, "pg-advisory")
@@ -105,6 +111,7 @@ func TestAdvisoryRecipeOperations(t *testing.T) {
 
 // A row that is inserted again has another version, so the job runs again on the new balance.
 func TestVersionCheckOnReinsertedRow(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	for _, name := range []string{"redsync", "redis-py", "node-redlock", "spring-redis"} {
 		t.Run(name, func(t *testing.T) {
@@ -123,6 +130,7 @@ func TestVersionCheckOnReinsertedRow(t *testing.T) {
 
 // kazoo's Lock ignores Curator's znodes, so only their tokens keep the two recipes apart.
 func TestKazooBesideCurator(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	_, text := printRecipe(t, "curator")
 	r := newRecipeRun(t, recipeCases["curator"], text)
@@ -133,6 +141,7 @@ func TestKazooBesideCurator(t *testing.T) {
 
 // With the latest versions of its dependencies, python-etcd3 fails on import and on a busy lock.
 func TestPythonEtcd3Versions(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	file, text := printRecipe(t, "python-etcd3")
 	install := regexp.MustCompile(`pip install (etcd3.*)`).FindStringSubmatch(text)

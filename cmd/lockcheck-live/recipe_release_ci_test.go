@@ -18,6 +18,7 @@ import (
 
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // shortLease is client A's lease. A rival waits for 45 s, so it outlasts a lease that expires,
@@ -42,6 +43,7 @@ var mishaps = []mishap{
 // TestRecipesLeaveNoLock disturbs a call at each of its messages to the lock service, with the
 // lock free and with it taken. A rival must then acquire the lock while the first client lives on.
 func TestRecipesLeaveNoLock(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	ownLocks := maps.Clone(recipeCases)
 	maps.DeleteFunc(ownLocks, func(_ string, c recipeCase) bool { return c.guards["comparison"] != nil }) // the version checks
@@ -155,6 +157,7 @@ func (r *releaseTrial) rivalAcquires(t *testing.T, id int, after string) {
 
 // The outage ends only after the call has returned, so a call that waits for ZooKeeper hangs.
 func TestKazooRecipeGivesUpInAnOutage(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	_, text := printRecipe(t, "kazoo")
 	r := newRecipeRun(t, recipeCase{worker: "kazoo_worker.py"}, text)
@@ -179,6 +182,7 @@ func TestKazooRecipeGivesUpInAnOutage(t *testing.T) {
 // Redisson's lock is reentrant, so a thread's next call joins the hold whose release was lost.
 // If that call released only once, a busy thread would extend the old hold for ever.
 func TestRedissonRecipeEndsALostHold(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	_, text := printRecipe(t, "redisson")
 	r := newRecipeRun(t, recipeCases["redisson"], text)
@@ -208,6 +212,7 @@ func TestRedissonRecipeEndsALostHold(t *testing.T) {
 
 // Consul's Unlock has no timeout, and the renewals use other connections.
 func TestConsulRecipeStopsRenewingBeforeItsRelease(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	c := recipeCases["consul-go"]
 	file, text := printRecipe(t, "consul-go")

@@ -22,6 +22,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // recipeCase says how to run one recipe of `lockcheck code --part recipe`.
@@ -66,7 +67,11 @@ var recipeCases = map[string]recipeCase{
 func TestRecipes(t *testing.T) {
 	t.Parallel()
 	concurrently(t, 2, recipeCases, func(t *testing.T, c recipeCase) {
-		file, text := printRecipe(t, filepath.Base(t.Name()))
+		name := filepath.Base(t.Name())
+		if name != "redis-py" {
+			effort.SkipBelow(t, effort.Extended)
+		}
+		file, text := printRecipe(t, name)
 		r := newRecipeRun(t, c, text)
 		t.Run("as printed", func(t *testing.T) {
 			command := buildRecipe(t, c.worker, file, text, true)

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // roundTrips allows for the calls of a takeover, which the printed waits take as instant.
@@ -101,6 +102,7 @@ func expectWait(t *testing.T, least, most time.Duration, measure func() time.Dur
 }
 
 func TestTakeoverOnRedis(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	const ownRetry = 10 * time.Millisecond
 	addr := startServer(t, server.Redis).Addr
@@ -137,6 +139,7 @@ func TestTakeoverOnRedis(t *testing.T) {
 }
 
 func TestTakeoverAfterAStepBack(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	const ownRetry = 10 * time.Millisecond
 	s := steppedRedis(t)
@@ -156,6 +159,7 @@ func TestTakeoverAfterAStepBack(t *testing.T) {
 
 // Only stepped clocks make the keys expire, so load does not matter.
 func TestRedlockTakeoverAfterAStepBack(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	const ttl, step = 8000 * time.Second, 2000 * time.Second
 	nodes := []*server.Server{steppedRedis(t), steppedRedis(t), steppedRedis(t)}
@@ -185,6 +189,7 @@ func TestRedlockTakeoverAfterAStepBack(t *testing.T) {
 }
 
 func TestTakeoverOnPostgres(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	addr := startServer(t, server.Postgres).Addr
 	db, err := server.OpenPostgres(addr)

@@ -50,6 +50,7 @@ var products = map[string]product{
 }
 
 func TestCatalogueNamesTheVersionsThatRun(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	for name, p := range products {
 		if pin := fmt.Sprintf(p.pin, p.version); !strings.Contains(readFile(t, ".", p.manifest), pin) {
 			t.Errorf("%s lacks %s", p.manifest, pin)
@@ -92,6 +93,7 @@ type disturbance struct {
 }
 
 func TestThresholdsHoldForRealLibraries(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	names := map[string]string{}
 	for name := range products {

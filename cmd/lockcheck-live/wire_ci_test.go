@@ -14,10 +14,12 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/server"
 	"lockcheck/cmd/lockcheck-live/internal/wire"
+	"lockcheck/model/effort"
 )
 
 // TestRealTrafficIsDecoded holds package wire to real clients and servers.
 func TestRealTrafficIsDecoded(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	type trafficCase struct {
 		example string

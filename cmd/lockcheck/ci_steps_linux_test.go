@@ -1,11 +1,11 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -21,7 +21,6 @@ func TestCIStepRunner(t *testing.T) {
 		step_good() { echo good ran; }
 		step_bad() { false; echo too far; }
 		step_endless() { tail -f /dev/null; }
-		go() { echo '--- PASS: TestKept (0.00s)'; echo '--- SKIP: TestSkipped (0.00s)'; }
 	`
 	for _, c := range []struct {
 		script string
@@ -33,9 +32,6 @@ func TestCIStepRunner(t *testing.T) {
 		{"run_steps endless typo", 1, "unknown step: typo"},
 		{"start_job 0 endless; start_job 1 good bad; wait_for_jobs", 1, "== bad"},
 		{"start_job 0 bad; start_job 1 endless; wait_for_jobs", 1, "== bad"},
-		{"named_tests TestKept -- .", 0, "TestKept"},
-		{"named_tests TestKept TestRenamed -- .", 1, "TestRenamed did not run"},
-		{"named_tests TestSkipped -- .", 1, "TestSkipped did not run"},
 		{"test_pattern TestA TestB/row", 0, "^TestA$|^TestB$/^row$"},
 	} {
 		shell := exec.Command("bash", "-euo", "pipefail", "-c", runner+stubs+c.script)
@@ -45,6 +41,37 @@ func TestCIStepRunner(t *testing.T) {
 		status := shell.ProcessState.ExitCode()
 		if status != c.status || !strings.Contains(output, c.output) || strings.Contains(output, "too far") {
 			t.Errorf("%s: exit status %d, want %d and %q in:\n%s", c.script, status, c.status, c.output, output)
+		}
+	}
+}
+
+func TestCIFailsIfAWholeTestIsSkipped(t *testing.T) {
+	if _, err := exec.LookPath("awk"); err != nil {
+		t.Skip(err)
+	}
+	// An event is an action, a test and, for the action output, its text.
+	for events, missing := range map[string]string{
+		"pass TestA":             "",
+		"pass TestA; skip TestB": "TestB did not run",
+		"pass TestA; output TestB b_test.go:3: needs -mutants; skip TestB": "",
+		"pass TestA; output TestB b_test.go:3: needs helm; skip TestB":     "TestB did not run",
+		"pass TestScripts/a; skip TestScripts/b; pass TestScripts":         "TestScripts/b did not run",
+		"skip TestA/large; pass TestA/small; pass TestA":                   "",
+		"skip TestA/large; skip TestA/small; pass TestA":                   "TestA did not run",
+		"skip TestA/exhaustive_part; pass TestA":                           "",
+		"output TestB b_test.go:3: needs -mutants; skip TestB":             "no test ran",
+	} {
+		var log strings.Builder
+		for event := range strings.SplitSeq(events, "; ") {
+			action, rest, _ := strings.Cut(event, " ")
+			test, text, _ := strings.Cut(rest, " ")
+			fmt.Fprintf(&log, `{"Action":%q,"Package":"p","Test":%q,"Output":%q}`+"\n", action, test, text)
+		}
+		awk := exec.Command("awk", "-v", "excuse=: needs -[a-z]", "-f", filepath.Join(repositoryRoot, ".ci/skipped.awk"))
+		awk.Stdin = strings.NewReader(log.String())
+		output, err := awk.CombinedOutput()
+		if (err == nil) != (missing == "") || !strings.Contains(string(output), missing) {
+			t.Errorf("%s: %v, want %q in:\n%s", events, err, missing, output)
 		}
 	}
 }
@@ -79,7 +106,6 @@ func TestEveryCIStepIsRunHostedAndDocumented(t *testing.T) {
 	_, matrix, _ := strings.Cut(read(".github/workflows/ci.yml"), "matrix:")
 	matrix, _, _ = strings.Cut(matrix, "uses:")
 	page := read("docs/internals/contributing.md")
-	partsOfSweeps := []string{"stored_files", "rumur"}
 
 	steps := regexp.MustCompile(`(?m)^step_(\w+)\(`).FindAllStringSubmatch(script, -1)
 	if len(steps) == 0 {
@@ -91,7 +117,7 @@ func TestEveryCIStepIsRunHostedAndDocumented(t *testing.T) {
 		if !outsideComments.MatchString(tiers) {
 			t.Errorf("no tier runs %s", step)
 		}
-		if !outsideComments.MatchString(matrix) && !slices.Contains(partsOfSweeps, step) {
+		if !outsideComments.MatchString(matrix) {
 			t.Errorf("the workflow does not run %s", step)
 		}
 		if !strings.Contains(page, "| `"+step+"` |") {
