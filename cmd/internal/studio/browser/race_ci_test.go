@@ -136,7 +136,7 @@ func TestAnInvalidLeaseIsReportedOnce(t *testing.T) {
 
 func TestVerdictsExplainThemselves(t *testing.T) {
 	b := open(t, inBrowser(), "", usual)
-	b.says("#verdict", "a pause under 10s is safe")
+	b.says("#advice", "a pause under 10s is safe")
 	b.click(`#repairs [data-flags="--guard reject-lower"]`)
 	b.verdict("safe")
 	b.says("#checked", "no-stale-write")
