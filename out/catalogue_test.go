@@ -3,6 +3,7 @@ package out
 import (
 	"bytes"
 	"cmp"
+	"slices"
 	"testing"
 
 	"lockcheck/checker"
@@ -17,13 +18,16 @@ import (
 // TestPicturesOfTheCatalogue draws every violated property of every protocol:
 // the pictures are well-formed, small, and no label lies on another.
 func TestPicturesOfTheCatalogue(t *testing.T) {
-	effort.SkipBelow(t, effort.Exhaustive)
+	effort.SkipBelow(t, effort.Extended)
 	entries, err := specs.All()
 	if err != nil {
 		t.Fatal(err)
 	}
+	smallLocks := slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool {
+		return !slices.Contains([]string{"ttl", "ttl-fencing", "zkqueue", "row-lease"}, e.Name)
+	})
 	drawn := 0
-	for _, e := range entries {
+	for _, e := range effort.LargeRows(t, smallLocks, entries) {
 		t.Run(e.Name, func(t *testing.T) {
 			faults, err := murphi.ParseFaults(cmp.Or(e.Faults, "default"))
 			if err != nil {
@@ -53,7 +57,7 @@ func TestPicturesOfTheCatalogue(t *testing.T) {
 			}
 		})
 	}
-	if drawn < 60 {
+	if drawn < effort.Size(5, 5, 5, 60) {
 		t.Errorf("only %d pictures", drawn)
 	}
 }

@@ -289,6 +289,7 @@ func TestALongRunIsCutToItsEnd(t *testing.T) {
 }
 
 func TestAPageStaysBelowItsSize(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	r := longRace(html.MaxSteps)
 	for _, most := range []int{2 << 20, 200_000, 100_000} {
 		var b bytes.Buffer

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/markdown"
 )
 
@@ -69,6 +70,7 @@ func TestMarkdownText(t *testing.T) {
 
 // However long the run is, the report is shown.
 func TestMarkdownStaysBelowOneMiB(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	r := longReport(1000)
 	for range 3000 {
 		r.Result.Properties = append(r.Result.Properties, checker.PropertyResult{Name: strings.Repeat("p", 500)})

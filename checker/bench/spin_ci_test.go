@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 var (
@@ -23,9 +25,10 @@ var (
 // transition. Under partial-order reduction there must be something to leave
 // out.
 func TestPromelaTwins(t *testing.T) {
-	for _, size := range []struct{ clients, rounds, states, transitions int }{
+	sizes := []struct{ clients, rounds, states, transitions int }{
 		{2, 1, 100, 264}, {2, 2, 717, 2_220}, {3, 2, 29_787, 138_924},
-	} {
+	}
+	for _, size := range effort.LargeRows(t, sizes[2:], sizes) { // compiling takes longer than any of these searches
 		for _, model := range []string{"lease.pml", "lease-processes.pml"} {
 			for name, flags := range map[string][]string{"breadth first": {"-DNOREDUCE", "-DBFS"}, "depth first": {"-DNOREDUCE"}} {
 				t.Run(fmt.Sprint(model, size.clients, size.rounds, name), func(t *testing.T) {

@@ -107,6 +107,7 @@ func TestShortDelayAndThenAFault(t *testing.T) {
 // A watchdog that counts its deadline from the response survives each single fault, if it
 // keeps a margin and ignores responses after that deadline.
 func TestSlowRenewalAndThenAPartition(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	fromResponse := func(l *rowLock) {
 		l.Renew = func(ctx context.Context) (time.Time, error) {
 			_, err := l.renew(ctx)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockcheck/checker/locksim"
+	"lockcheck/model/effort"
 )
 
 // readsBack returns a lock whose attempt sends these requests, of which the last is a GET that
@@ -56,6 +57,7 @@ func TestRequestThatResemblesAnEarlierOneGetsFaults(t *testing.T) {
 }
 
 func TestPollingDoesNotMultiplyTheSchedules(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	schedules := func(interval time.Duration) int {
 		o := locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Loss}}
 		return locksim.Explore(t, o, setup(readsBack("GET SET GET", false), func(l *rowLock) {

@@ -62,6 +62,7 @@ func needsFencing(t *testing.T, part string, target *verify.Target) {
 }
 
 func TestResultNamesTheReleaseOfItsParts(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const part = "part/guard.murphi"
 	spec, guard := releasedText(t, "0.6.0", "ttl.murphi"), releasedText(t, "0.6.0", part)
 	t.Chdir(t.TempDir())

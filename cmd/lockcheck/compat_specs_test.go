@@ -65,6 +65,7 @@ func releasedText(t *testing.T, release, name string) string {
 
 // A stored zkqueue runs the user's edits to its parts, and is otherwise as safe as today's.
 func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const moves, helpers = "part/queue-moves.murphi", "part/zkqueue-helpers.murphi"
 	edit := func(from, to string) string {
 		return strings.Replace(releasedText(t, "0.8.0", moves), from, to, 1)
@@ -124,6 +125,7 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 
 // In these copies of zkqueue a client releases without reset, so it still has its grant number.
 func TestReleasedQueueWithEditedRelease(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const moves = "part/queue-moves.murphi"
 	const finishes = "work_done(c) & running(c) ==>\n  begin\n    at[c].phase := "
 	deletesInBackground := map[string]string{
@@ -185,6 +187,7 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 // A copy of zkqueue orders its waiters with fewer calls to the history than today's spec. It must
 // gain the corrected UNSAFE, and keep the SAFE that fencing earns.
 func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const adopts = "--fencing --lost timer-keeps-node "
 	statuses := map[string]int{
 		"--clients 3 --faults crash=1":              1,
@@ -305,6 +308,7 @@ func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
 
 // In these copies, the only rule that ends the job is for a lease that is renewed.
 func TestStoredModelWithADisabledDeadlineGetsEqualShares(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	archive, err := zip.OpenReader("../../specs/released/0.9.0.zip")
 	noError(t, err)
 	recordings := readFiles(t, "testdata/compat/*/shares-of-job-time.json")

@@ -14,6 +14,8 @@ import (
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"lockcheck/model/effort"
 )
 
 // inReleaseSamples changes to a copy of the files that lockcheck 0.1.0 wrote.
@@ -94,6 +96,7 @@ func TestReleaseRunDirectoryIsRejectedAndUnchanged(t *testing.T) {
 }
 
 func TestReleaseCacheEntryIsIgnored(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	inReleaseSamples(t)
 	const compare = "compare suite.yaml --format json"
 	want, _ := runProgram(t, compare)

@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,7 +112,13 @@ func TestStarterGate(t *testing.T) {
 
 	name := func(e starterEdit) string { return e.name }
 	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
-	for _, e := range effort.NamedRows(t, starterEdits, name, everyday...) {
+	outcome := func(e starterEdit) string {
+		if slices.Contains(everyday, e.name) { // so that the sample has them
+			return e.name
+		}
+		return e.finds
+	}
+	for _, e := range effort.NamedRows(t, effort.EveryNth(t, 12, starterEdits, outcome), name, everyday...) {
 		t.Run(e.name, func(t *testing.T) {
 			noError(t, os.WriteFile(model, []byte(e.apply(t, starter)), 0o644))
 			for _, gate := range []string{withBaseline, withoutBaseline} {

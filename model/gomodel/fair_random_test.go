@@ -126,7 +126,7 @@ func (sys tableSystem) isFairLasso(t *checker.Trace) bool {
 
 func TestFairAgreesWithASearchOfAllLoops(t *testing.T) {
 	outcomes := map[string]int{}
-	for seed := range effort.Size[uint64](40, 100, 2000) {
+	for seed := range effort.Size[uint64](40, 100, 400, 2000) {
 		sys := randomTableSystem(rand.New(rand.NewPCG(seed, 3)))
 		r := check(t, sys.model(), verify.Fair(), workers(1))
 		if want := sys.canAvoidGoal(); (r.Result.Verdict != checker.Safe) != want {

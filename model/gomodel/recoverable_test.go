@@ -61,7 +61,7 @@ func stepsToLeave(edges []edge, nodes []int, faults int) int {
 func TestRecoverableAgreesWithABackwardSearch(t *testing.T) {
 	lengths := map[int]int{}
 	decidedByOptional := 0 // models that would be SAFE with ordinary steps instead
-	for seed := range effort.Size[uint64](20, 60, 600) {
+	for seed := range effort.Size[uint64](20, 60, 150, 600) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		nodes := 3 + random.IntN(12)
 		m := gomodel.New("graph", count{})

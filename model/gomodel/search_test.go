@@ -83,7 +83,7 @@ func plainSearch(starts []padded, steps []randomStep, budget int, holds func(pad
 
 func TestRandomSystemsAgreeWithAPlainSearch(t *testing.T) {
 	verdicts, largest := map[checker.Verdict]int{}, 0
-	for seed := range effort.Size[uint64](12, 40, 200) {
+	for seed := range effort.Size[uint64](12, 40, 60, 200) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		starts := []padded{{}, {Last: uint8(r.IntN(2))}}
 		m := gomodel.New("random", starts[0], starts[1])

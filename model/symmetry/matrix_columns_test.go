@@ -96,7 +96,7 @@ func TestMatricesAgreeWithSingleStates(t *testing.T) {
 	fullKeys := 0
 	for rows := 1; rows <= maxRows; rows++ {
 		for cols := 1; cols <= maxColumns; cols++ {
-			for seed := range uint64(effort.Size(4, 4, 60)) {
+			for seed := range uint64(effort.Size(4, 4, 20, 60)) {
 				rng := rand.New(rand.NewPCG(seed, uint64(100*rows+cols)))
 				s := sampleMatrix(t, rng, rows, cols, 1+rng.IntN(2*columnStates))
 				if !s.SortsLanes() && rows < cols { // otherwise the other type may be the rows

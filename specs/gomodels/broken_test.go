@@ -15,10 +15,8 @@ import (
 
 // Two models can agree on a correct lock although one of them cannot see what a bug does.
 func TestBrokenLocksAgreeWithTheLibrary(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	compareMistakes(t, gomodels.TTLMistakes, "ttl release=blind")
-	if !effort.Includes(t, effort.Standard) {
-		return
-	}
 	compareMistakes(t, gomodels.RedlockMistakes, "redlock check=none")
 	compareMistakes(t, gomodels.QueueMistakes, "zkqueue recheck=no")
 }

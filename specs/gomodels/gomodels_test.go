@@ -16,6 +16,9 @@ import (
 func TestVerdictsAgreeWithTheLibrary(t *testing.T) {
 	compare(t, gomodels.TTL(), "ttl", nil)
 	compare(t, gomodels.TTLFencing(), "ttl-fencing", nil)
+	if !effort.Includes(t, effort.Standard) { // TestDefaultResultsTellTheLibrarysStory has the other two
+		return
+	}
 	compare(t, gomodels.Redlock(), "redlock", map[string]string{"nodes": "3"})
 	compare(t, gomodels.ZooKeeperQueue(), "zkqueue", nil)
 }

@@ -8,14 +8,16 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"lockcheck/model/effort"
 )
 
 func TestRandomEditsAgainstHelm(t *testing.T) {
 	if _, err := exec.LookPath("helm"); err != nil {
 		t.Skip("needs helm, which .ci/run installs")
 	}
-	rendered := 0
-	checkRandomEdits(t, 200, func(t *testing.T) map[string]string {
+	rounds, rendered := effort.Size(60, 60, 60, 200), 0
+	checkRandomEdits(t, rounds, func(t *testing.T) map[string]string {
 		out, err := exec.CommandContext(t.Context(), "helm", "template", ".", "--values", strings.Join(valuesFiles(), ",")).Output()
 		if err != nil {
 			return nil
@@ -33,7 +35,7 @@ func TestRandomEditsAgainstHelm(t *testing.T) {
 		}
 		return flags
 	})
-	if rendered < 40 {
+	if rendered < rounds/5 {
 		t.Errorf("Helm rendered only %d charts", rendered)
 	}
 	t.Logf("Helm rendered %d charts", rendered)

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
 
 // conclude returns the row of one protocol, with all that its conclusion rests on.
@@ -73,7 +74,7 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 
 func TestFencedReadsWithstandWhatFencedWritesDo(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	matchFencedReads(t, "ttl", "etcd")
+	matchFencedReads(t, effort.LargeRows(t, []string{"ttl", "etcd"}, specs.Names())...)
 }
 
 func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {

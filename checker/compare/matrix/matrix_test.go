@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -61,7 +62,9 @@ func matchCatalogue(t *testing.T, table *Table) {
 }
 
 func TestCellsMatchCatalogue(t *testing.T) {
-	matchCatalogue(t, decide(t, Request{Protocols: []string{"lease", "ttl"}}))
+	var wholeLibrary []string
+	protocols := effort.LargeRows(t, []string{"lease", "ttl"}, wholeLibrary)
+	matchCatalogue(t, decide(t, Request{Protocols: protocols}))
 }
 
 func TestLibraryHasEveryProtocolAndNoLimit(t *testing.T) {

@@ -56,7 +56,7 @@ func due(states int64) bool {
 
 // TestCatalogue checks the rows of specs/expected. The level standard takes the small
 // default rows, and the other small rows of a few protocols; extended takes
-// all. With -update it fills in the numbers, never the verdicts.
+// all but the largest. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()
 	if err != nil {
@@ -70,7 +70,8 @@ func TestCatalogue(t *testing.T) {
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {
 			missing := row.Transitions == 0 || row.Sized() && row.Seconds == 0
-			if run := missing || len(whole) == len(entries) || (everyRow || row.Sized()) && due(row.States); !run {
+			isSampled := (everyRow || row.Sized()) && due(row.States)
+			if !missing && !isSampled && !*clitest.Update {
 				continue
 			}
 			args := arguments(e.Entry, row)

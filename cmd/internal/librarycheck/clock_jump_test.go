@@ -28,7 +28,7 @@ func searchJump(t *testing.T, lock string, req verify.Request) (*verify.Plan, *r
 }
 
 func TestVerdictFlipsAtTheNamedJump(t *testing.T) {
-	for seed := range uint64(effort.Size(2, 6, 30)) {
+	for seed := range uint64(effort.Size(2, 6, 10, 30)) {
 		random := rand.New(rand.NewPCG(134, seed))
 		job := time.Duration(1+random.IntN(10)) * time.Second
 		lease := job + time.Duration(5+random.IntN(40))*time.Second
@@ -57,7 +57,8 @@ func TestClockJumpAgreesWithItsLongForm(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	entries, _ := specs.Entries()
 	limits := verify.Limits{First: true, MaxStates: 3000}
-	for _, entry := range entries {
+	spec := func(e specs.Entry) string { return e.Spec }
+	for _, entry := range effort.EveryNth(t, 12, entries, spec) {
 		for _, size := range []string{"100ms", "10h"} {
 			long := verify.Request{Faults: "clock-jump=1", Timed: true, Limits: limits}
 			p, want := searchJump(t, entry.Name, long)

@@ -18,7 +18,7 @@ import (
 	"lockcheck/specs"
 )
 
-var sharedFlagLocks = []string{"ttl", "redlock", "zkqueue", "etcd"}
+var sharedFlagLocks = []string{"zkqueue", "etcd", "ttl", "redlock"}
 
 // A sharedFlag has two requests that differ only in it. Settings are written FLAG=VALUE.
 type sharedFlag struct {
@@ -58,11 +58,13 @@ var sharedFlags = []sharedFlag{
 
 func TestSharedFlagsReachEveryLock(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	for _, f := range effort.NamedRows(t, sharedFlags, func(f sharedFlag) string { return f.flag }, "ttl") {
-		for _, lock := range effort.FewerRows(t, []string{"zkqueue"}, sharedFlagLocks) {
-			if f.only != nil && !slices.Contains(f.only, lock) {
-				continue
-			}
+	for i, f := range effort.NamedRows(t, sharedFlags, func(f sharedFlag) string { return f.flag }, "ttl") {
+		locks := sharedFlagLocks
+		if f.only != nil {
+			locks = f.only
+		}
+		inTurn := []string{locks[i%len(locks)]}
+		for _, lock := range effort.LargeRows(t, inTurn, locks) {
 			t.Run(f.flag+"/"+lock, func(t *testing.T) {
 				with, verdicts := f.with, map[string]cli.Exit{f.safe: 0, f.unsafe: cli.ExitUnsafe}
 				if lock == "redlock" {

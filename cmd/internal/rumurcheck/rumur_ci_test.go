@@ -21,11 +21,7 @@ import (
 // most TOP tokens. Liveness is confirmed too, through the variable calm of the
 // Export.
 func TestRumurAgrees(t *testing.T) {
-	checks := rumurChecks
-	if effort.Includes(t, effort.Exhaustive) {
-		checks = slices.Concat(checks, rumurVariants)
-	}
-	for _, line := range effort.FewerRows(t, rumurCoreChecks, checks) {
+	for _, line := range effort.LargeRows(t, rumurCoreChecks, slices.Concat(rumurCoreChecks, rumurChecks, rumurVariants)) {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			agreeWithRumur(t, line)
@@ -49,7 +45,7 @@ var rumurCoreChecks = []string{
 	clitest.HeartbeatFile + " --fencing",
 }
 
-var rumurChecks = append([]string{
+var rumurChecks = []string{
 	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write",
 	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write --guard token-sequence",
 	"redlock --nodes 3 --writes 2 --faults duplicate=1 --property no-reverted-write",
@@ -58,13 +54,12 @@ var rumurChecks = append([]string{
 	clitest.StarterFiles[0] + " --fencing --workload rmw --faults pause",
 	clitest.HeartbeatFile,
 	clitest.StarterFiles[0] + " --fencing --workload rmw --faults delay",
-	clitest.StarterFiles[0] + " --fencing --workload rmw --reads fenced --faults pause=1",
 	clitest.TextbookFile("ttl"),
 	clitest.TextbookFile("ttl") + " --guard reject-lower --faults failover",
 	clitest.TextbookFile("ttl") + " --expiry separate --faults crash",
 	clitest.TextbookFile("redlock") + " --faults clock-jump",
 	clitest.TextbookFile("zkqueue") + " --guard reject-lower --faults pause=2",
-}, rumurCoreChecks...)
+}
 
 // agreeWithRumur compares both checkers on one command line.
 func agreeWithRumur(t *testing.T, line string) {

@@ -98,7 +98,7 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 	}
 
 	hasTwoHolders := func(check string) bool { return check == safeWithTwoHolders }
-	for _, check := range effort.SampleRows(t, 6, effort.FewerRows(t, checks, append(more, checks...)), hasTwoHolders) {
+	for _, check := range effort.SampleRows(t, 6, effort.LargeRows(t, checks, append(more, checks...)), hasTwoHolders) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(verify.Library(name)), flags)

@@ -111,11 +111,13 @@ func withLastingCrash(event string) []string {
 	}
 }
 
-var goStarterEdits = []struct {
+type goStarterEdit struct {
 	name    string
 	replace []string // pairs of a text that occurs once, and its replacement; without indentation
 	finds   string   // empty if the edit is harmless
-}{
+}
+
+var goStarterEdits = []goStarterEdit{
 	{"the token never rises", []string{"s.Issued++", "s.Issued = 1"}, staleWrite},
 	{"acquire returns no token", []string{", Token: s.Issued", ""}, staleWrite},
 	{"the token is the client's id", []string{"Token: s.Issued", "Token: id"}, staleWrite},
@@ -228,7 +230,8 @@ func TestGoStarterEdits(t *testing.T) {
 	declared := regexp.MustCompile(`\b(lock(State|Client|Write|Model)|TestLockModel\w+)\b`)
 	files := map[string]string{}
 	var columns string
-	for i, e := range goStarterEdits {
+	edits := effort.EveryNth(t, 4, goStarterEdits, func(e goStarterEdit) string { return e.finds })
+	for i, e := range edits {
 		suffix := fmt.Sprint("Copy", i)
 		files[suffix+".go"] = declared.ReplaceAllString(editGoStarter(t, e.replace), "${1}"+suffix)
 		files[suffix+"_test.go"] = declared.ReplaceAllString(goStarterTest, "${1}"+suffix)
@@ -237,7 +240,7 @@ func TestGoStarterEdits(t *testing.T) {
 	files["baseline_test.go"] = fmt.Sprintf(goBaselineTests, columns)
 	results := testGoStarterWith(t, files)
 
-	for i, e := range goStarterEdits {
+	for i, e := range edits {
 		t.Run(e.name, func(t *testing.T) {
 			suffix := fmt.Sprint("Copy", i)
 			safe, unsafe := results["TestLockModelIsSafe"+suffix], results["TestLockModelNeedsFencing"+suffix]

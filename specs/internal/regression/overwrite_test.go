@@ -107,12 +107,13 @@ func randomUnguardedLock(t *testing.T, r *rand.Rand, name string) unguardedLock 
 // either order. It is detected by versions and a stale write by the order of holders, so this
 // finds a history that fails to order two holders.
 func TestLostUpdateImpliesOverwrite(t *testing.T) {
-	maxStates := effort.Size[int64](15_000, 15_000, 50_000)
+	effort.SkipBelow(t, effort.Standard)
+	maxStates := effort.Size[int64](15_000, 15_000, 15_000, 50_000)
 
 	for _, name := range locksWithReadingJobs(t) {
 		t.Run(name, func(t *testing.T) {
-			draws := effort.Size(6, 6, 15)
-			if hasQueue(libraryTarget(t, name)) && effort.Includes(t, effort.Standard) { // it has more ways to start without a grant
+			draws := effort.Size(6, 6, 6, 15)
+			if hasQueue(libraryTarget(t, name)) { // it has more ways to start without a grant
 				draws *= 4
 			}
 

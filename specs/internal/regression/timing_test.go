@@ -133,7 +133,7 @@ func checkAssumptions(t *testing.T, x trial, untimed *report.Report) {
 
 func TestRandomRequests(t *testing.T) {
 	locks := []string{"ttl", "redlock", "zkqueue", "etcd"}
-	for seed := range max(*randomRequests, effort.Size(1, 4, 40)) {
+	for seed := range max(*randomRequests, effort.Size(1, 4, 12, 40)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			x, extra := randomTrial(t, rand.New(rand.NewPCG(uint64(seed), 0)), locks[seed%len(locks)])
 			timed := x.check(t, true)

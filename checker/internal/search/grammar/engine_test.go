@@ -24,7 +24,7 @@ func eachSeed(t *testing.T, n uint64, wanted string, test func(seed uint64) stri
 	if *seedCount > 0 {
 		n = *seedCount
 	} else {
-		n = effort.Size(n/30, n/10, n)
+		n = effort.Size(n/30, n/10, n/4, n)
 	}
 	outcomes := map[string]uint64{}
 	for i := range n {

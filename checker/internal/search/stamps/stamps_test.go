@@ -141,7 +141,7 @@ func compareRuns(t *testing.T, original, tidied *syntax.Model, runs int) map[str
 
 func TestTidyingChangesOnlyTheNumbersOfStaleReads(t *testing.T) {
 	m := loadText(t, anyEvents)
-	tidied := compareRuns(t, m, stamps.Tidy(m), effort.Size(20, 200, 3000))
+	tidied := compareRuns(t, m, stamps.Tidy(m), effort.Size(20, 200, 200, 3000))
 	for _, stamp := range []string{"job_stamp[c1]", "sent[c2].stamp", "cached[-1][far]", "cached[0][far]", "spare", "logged", "late"} {
 		if !tidied[stamp+".read[data]"] || !tidied[stamp+".read[index]"] {
 			t.Errorf("%s is never tidied", stamp)

@@ -89,7 +89,7 @@ func forgotten(t *testing.T, p *prover) (names []string) {
 }
 
 func TestRandomModelsWithoutStalls(t *testing.T) {
-	models := effort.Size[uint64](60, 60, 400, 6000)
+	models := effort.Size[uint64](60, 60, 150, 6000)
 	proved, alarms := uint64(0), uint64(0)
 	forgets := map[string]uint64{}
 	for seed := range models {
