@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/model/effort"
 )
 
 // jamming returns a model that gets stuck with so many clients. Its invariant can be proved.
@@ -81,6 +82,7 @@ const manyStates = `--! protocol spin "Each client counts in a circle"
 	liveness "recoverable" forall c: client do at[c] = 0 end;`
 
 func TestOnlyAnUngatedCellMayGiveUpOnThreeClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	tooLargeForCell := strings.NewReplacer("49", "89", "% 50", "% 90").Replace(manyStates)
 	for _, c := range []struct {
 		name, model string

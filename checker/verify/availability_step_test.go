@@ -23,6 +23,7 @@ func takeoverOf(t *testing.T, lock, flags string) (report.Requirement, *report.R
 }
 
 func TestWhichStepsBackCount(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct {
 		lock, flags, longest string
 		assumesNone          bool

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -30,6 +31,7 @@ func warnsOf(t *testing.T, product, name string, beside []string, req Request) b
 }
 
 func TestUncoveredNameWarnsOnlyTheChecksThatItAffects(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	checks := map[specs.Guarantee]Request{
 		specs.Safety:       {Pause: "1s"},
 		specs.Recovery:     {Faults: "partition", Properties: []string{"recoverable"}},

@@ -76,10 +76,7 @@ func TestQualifiers(t *testing.T) {
 		{"etcd-recheck", "pause", false, report.Restricted},
 		{"etcd-recheck", "pause=1", true, report.Restricted},
 	} {
-		r, err := Check(t.Context(), c.name, Faults(c.faults), func(r *Request) { r.Timed = c.timed })
-		if err != nil {
-			t.Fatal(err)
-		}
+		r := check(t, c.name, Faults(c.faults), func(r *Request) { r.Timed = c.timed })
 		if shown := strings.Join(slices.Concat(r.Caveats, r.Notes), " "); r.Qualifier.Mark != c.want || !strings.Contains(shown, r.Qualifier.Why) {
 			t.Errorf("%+v: got %q with %q", c, r.Qualifier, shown)
 		}

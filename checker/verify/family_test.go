@@ -26,7 +26,11 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 			{"none", true}, {"pause", true}, {"failover", true}, {"duplicate", true}, {"crash", true}, {"pause=1", true},
 			{"loss", true}, {"pause,freeze,delay,loss,crash,partition,reap,clock-jump,duplicate", false},
 		} {
-			if !tt.shared && !effort.Includes(t, effort.Extended) {
+			level := effort.Exhaustive
+			if token == "counter" {
+				level = effort.Extended
+			}
+			if !tt.shared && !effort.Includes(t, level) {
 				continue
 			}
 			p = must(p.SwitchFaults(tt.faults))

@@ -131,6 +131,7 @@ func TestRedlockOverlayTestNoticesPlantedBugs(t *testing.T) {
 
 // The abstraction must prove exactly the faults under which three clients are safe.
 func TestRedlockProofsAgreeWithThreeClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	all := append([]string{"none"}, redlockPlan(t, "none", "").Model.FaultKinds()...)
 	for _, faults := range effort.FewerRows(t, []string{"crash", "duplicate"}, all) {
 		t.Run(faults, func(t *testing.T) {

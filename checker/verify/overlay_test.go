@@ -22,6 +22,9 @@ import (
 
 var queueLocks = []string{"zkqueue-fencing", "zkqueue-in-store", "etcd-fencing", "etcd-in-store"}
 
+// sampledQueueLocks has each spec and each guard once.
+var sampledQueueLocks = []string{"zkqueue-fencing", "etcd-in-store"}
+
 func proofPlan(t *testing.T, name string, req Request) *Plan {
 	t.Helper()
 	target, err := Library(name)
@@ -114,6 +117,7 @@ func overlayDifference(t *testing.T, p *Plan, clients int) error {
 
 // Only with four clients can a waiter have three entries before its own.
 func TestOverlaysAgreeWithFourClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, name := range []string{"zkqueue-fencing", "etcd-fencing"} {
 		t.Run(name, func(t *testing.T) { compareOverlay(t, proofPlan(t, name, Request{Faults: "none"}), 4) })
 	}
@@ -129,10 +133,11 @@ func TestOverlaysAgreeWithFourClients(t *testing.T) {
 }
 
 func TestOverlaysAgreeUnderEachFault(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	if testing.Short() {
 		t.Skip("single-threaded and slow; run it without -short")
 	}
-	for _, name := range effort.FewerRows(t, []string{"zkqueue-fencing", "etcd-in-store"}, queueLocks) {
+	for _, name := range effort.LargeRows(t, sampledQueueLocks, queueLocks) {
 		kinds := append([]string{"none", "default"}, proofPlan(t, name, Request{}).Model.FaultKinds()...)
 		for _, faults := range effort.FewerRows(t, []string{"none", "reap"}, kinds) {
 			for clients := 1; clients <= 3; clients++ {
@@ -148,9 +153,13 @@ func TestOverlaysAgreeUnderEachFault(t *testing.T) {
 }
 
 func TestOverlaysAgreeForEachParameter(t *testing.T) {
-	effort.SkipBelow(t, effort.Exhaustive)
+	effort.SkipBelow(t, effort.Extended)
+	compared := 0
 	for _, name := range []string{"zkqueue", "etcd"} {
 		for _, param := range murphi.Params(proofPlan(t, name, Request{}).Model) {
+			if param.Flag != "workload" && !effort.Includes(t, effort.Exhaustive) {
+				continue
+			}
 			for _, value := range param.Values {
 				if value == param.Default {
 					continue
@@ -162,6 +171,7 @@ func TestOverlaysAgreeForEachParameter(t *testing.T) {
 					}
 					p := proofPlan(t, name, Request{Faults: "partition,crash", Params: params, NoSymmetry: value == "token-owner"})
 					if proof.Overlay(p.subject()) != "" {
+						compared++
 						t.Run("2", func(t *testing.T) { compareOverlay(t, p, 2) })
 						t.Run("3", func(t *testing.T) {
 							compareOverlay(t, proofPlan(t, name, Request{Faults: "none", Params: params, NoSymmetry: !p.Symmetry}), 3)
@@ -170,6 +180,9 @@ func TestOverlaysAgreeForEachParameter(t *testing.T) {
 				})
 			}
 		}
+	}
+	if compared < 2 {
+		t.Errorf("only %d parameters have a restatement", compared)
 	}
 }
 
@@ -224,6 +237,7 @@ func patchedPlan(t *testing.T, p *Plan, file, correct, bug string) *Plan {
 }
 
 func TestPlantedQueueBugsAreRefuted(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const guard = "part/guard.murphi"
 	type row struct {
 		name, file, correct, bug, property string

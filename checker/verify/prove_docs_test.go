@@ -20,7 +20,7 @@ var updateDocs = flag.Bool("update", false, "rewrite the table in specs/proof/RE
 
 // TestTableOfProofs compares the table with the proofs of the library's safe
 // protocols. A quick run only looks for each row, and the level extended repeats the proofs
-// of the queues.
+// of two queues.
 func TestTableOfProofs(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow; run it without -short")
@@ -38,7 +38,7 @@ func TestTableOfProofs(t *testing.T) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			row := ""
-			if effort.Includes(t, effort.Exhaustive) || *updateDocs || effort.Includes(t, effort.Extended) && slices.Contains(queueLocks, name) {
+			if effort.Includes(t, effort.Exhaustive) || *updateDocs || effort.Includes(t, effort.Extended) && slices.Contains(sampledQueueLocks, name) {
 				row = proofRow(t, name)
 			}
 			const page = "../../specs/proof/README.md"

@@ -85,6 +85,7 @@ func withCrowdBug(t *testing.T, p *Plan, clients int) *Plan {
 }
 
 func TestNoProofWithoutStallsOfABugThatNeedsMoreClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const invariant = "no-stale-write"
 	target, _ := Library("zkqueue-fencing")
 	planFor := func(clients int) *Plan {
@@ -98,7 +99,7 @@ func TestNoProofWithoutStallsOfABugThatNeedsMoreClients(t *testing.T) {
 		t.Fatalf("the correct lock is not proved: %+v", res.Limit)
 	}
 
-	for _, needed := range effort.FewerRows(t, []int{3}, []int{3, 4}) {
+	for _, needed := range effort.LargeRows(t, []int{3}, []int{3, 4}) {
 		if lostData(t, withCrowdBug(t, planFor(needed-1), needed)) != nil || lostData(t, withCrowdBug(t, planFor(needed), needed)) == nil {
 			t.Errorf("the bug does not need exactly %d clients", needed)
 		}

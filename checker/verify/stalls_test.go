@@ -46,7 +46,7 @@ func violatesFirstProperty(t *testing.T, p *Plan) bool {
 }
 
 func TestLibraryRequestsWithoutStalls(t *testing.T) {
-	for seed := range uint64(effort.Size(1, 4, 80)) {
+	for seed := range uint64(effort.Size(1, 4, 15, 80)) {
 		random := rand.New(rand.NewPCG(125, seed))
 		target, _ := Library([]string{"zkqueue", "etcd", "zkqueue", "ttl", "chubby"}[seed%5])
 		kinds, params := target.Peek().FaultKinds(), murphi.Params(target.Peek())
@@ -97,6 +97,7 @@ func TestPlantedBugsSurviveWithoutStalls(t *testing.T) {
 }
 
 func TestLesserHarmLeavesOnlyLostDataDecided(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	target, _ := Library("zkqueue-fencing")
 	for _, c := range []struct {
 		request Request

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/advicetest"
 	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
 
@@ -55,6 +56,7 @@ func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {
 }
 
 func TestCandidatesSuitTheCheck(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ protocol, words, offered, omitted string }{
 		{"ttl", "faults=pause", "--guard in-store", "--reads fenced"},
 		{"ttl", "faults=failover", "--guard reject-lower", "--guard in-store"},

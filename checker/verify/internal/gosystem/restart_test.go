@@ -211,7 +211,7 @@ func countWithMap[S comparable](m *gomodel.Model[S]) (states, transitions int64)
 
 func TestLateValuesChangeNoResult(t *testing.T) {
 	seedsByRestarts := map[int]int{}
-	for seed := range effort.Size[uint64](15, 15, 300) {
+	for seed := range effort.Size[uint64](8, 15, 30, 300) {
 		random := rand.New(rand.NewPCG(seed, 3))
 		m := newHidden()
 		for i := range 4 + random.IntN(14) {

@@ -168,11 +168,12 @@ func TestDiagnose(t *testing.T) {
 // A notation in whole minutes cannot write the values between a pause and a failover time, and
 // one constant cannot give two options different values.
 func TestDiagnoseWithoutNotation(t *testing.T) {
-	effort.SkipBelow(t, effort.Exhaustive)
-	for _, d := range []deployment{
+	effort.SkipBelow(t, effort.Extended)
+	all := []deployment{
 		{"k8s", []string{"m.go", "var c = Config{\nLeaseDuration: 2 * time.Minute,\n}\n"}, verify.Request{Pause: "55s", MaxFailover: "100s"}},
 		{"k8s", []string{"m.go", "const T = 20 * time.Second\nvar c = Config{LeaseDuration: T, RenewDeadline: T}\n"}, verify.Request{Pause: "5s"}},
-	} {
+	}
+	for _, d := range effort.LargeRows(t, all[1:], all) {
 		got := verify.Diagnose(t.Context(), d.checked(t))[0]
 		if len(got.Edits) != 1 || got.Edits[0].Verbatim || !strings.HasSuffix(got.Edits[0].Name, "uration") {
 			t.Fatalf("%s: %+v", d.files, got)
@@ -211,13 +212,16 @@ func TestDiagnoseSuitsTheStricterCheck(t *testing.T) {
 }
 
 func TestDiagnoseChecksThatShareFiles(t *testing.T) {
-	effort.SkipBelow(t, effort.Exhaustive)
+	effort.SkipBelow(t, effort.Extended)
 	base := []string{"v.yaml", election("15s", "10s", "2s")}
 	withOverlay := append(slices.Clone(base), "prod.yaml", "leaseDuration: 30s\n")
 	for name, all := range map[string][]deployment{
 		"an overlay that passes inherits the deadline": {{"k8s", base, verify.Request{Outage: "30s"}}, {"k8s", withOverlay, verify.Request{Pause: "20s"}}},
 		"two failures on one line":                     {{"k8s", base, verify.Request{Pause: "20s"}}, {"k8s", base, verify.Request{Pause: "60s"}}},
 	} {
+		if name != "two failures on one line" && !effort.Includes(t, effort.Exhaustive) {
+			continue
+		}
 		for i, d := range verify.Diagnose(t.Context(), all[0].checked(t), all[1].checked(t)) {
 			if d == nil && i > 0 {
 				continue

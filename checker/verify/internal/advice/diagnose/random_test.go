@@ -96,7 +96,7 @@ func randomDeployment(r *rand.Rand, product int) (d deployment, stretched verify
 // Whatever the product, the notation and the requirements, the edits make the files pass with
 // headroom. Only a failover time, or an outage that the product cannot survive, may leave none.
 func TestDiagnosedEditsPass(t *testing.T) {
-	for seed := range effort.Size(2, 2, 2, 20*len(randomProducts)) { // the cheapest products come first
+	for seed := range effort.Size(1, 2, 2, 20*len(randomProducts)) { // the cheapest products come first
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			product := len(randomProducts) - 1 - seed%len(randomProducts) // the cheapest first
 			r := rand.New(rand.NewPCG(uint64(seed), 51))

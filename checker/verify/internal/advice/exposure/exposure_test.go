@@ -74,6 +74,7 @@ func TestReadingJobIsTriedUnderEachFaultOfASafe(t *testing.T) {
 }
 
 func TestTableDoesNotDependOnWorkers(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	with := func(workers int64) *report.Exposure {
 		req := verify.Request{Faults: "pause,delay"}
 		req.Workers = workers

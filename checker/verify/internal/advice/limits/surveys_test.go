@@ -36,6 +36,7 @@ func TestShortestLeaseSaysWhatItIsFor(t *testing.T) {
 
 // An election that lasts longer than the lease breaks every lease, unless it keeps its present length.
 func TestLongerLeaseKeepsADurationThatFollowsIt(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	follows := slices.Concat(noDrift, []string{"--! duration UNUSED 1s", "--! duration ELECTION TTL+1s", "[0, 50s]", "[0, ELECTION]"})
 	target := only("failover", follows...)
 	equal(t, "flags", tolerances(t, plan(target, "")).LongerLeaseFlags, "map[failover:--ttl 1m40s --election 11s]")
@@ -271,6 +272,7 @@ func TestRevisedFiguresGainAPartitionAndLoseAFailover(t *testing.T) {
 }
 
 func TestOnlyAMapWithoutAKnownDirectionIsLimited(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if _, err := plan(lease, "pause=1").Map(ctx, verify.Grid{X: "ttl=1s..2s:11", Y: "max-pause=1ms..1s:1ms"}); err != nil {

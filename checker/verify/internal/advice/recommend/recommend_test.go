@@ -136,6 +136,7 @@ func settings(r *report.Recommendation) (all []string) {
 // A product has a deadline and an interval besides its lease. The slow tests of package verify
 // check such settings independently.
 func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	k8s := advicetest.Product("k8s", "partition")
 	for words, want := range map[string]string{
 		"outage=20s outage-kind=silent": "[15s>120s 10s>80s 2s>16s 0s>5s*] false 0", // it needs a timeout for calls too
@@ -150,6 +151,7 @@ func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
 }
 
 func TestProductsRulesLimitItsSettings(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ product, words, want string }{
 		// The lease lasts for at least four heartbeats.
 		{"dynamodb-lock", "max-failover=10s", "[20>8 19.998s>6s* 5>2] 3 [refreshPeriod]"},
@@ -174,6 +176,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 }
 
 func TestObstacleNamesWhatNoDurationCures(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ product, words, obstacle, option string }{
 		{"consul", "outage=5s outage-kind=silent", "no durations keep the lock through the outage if calls are never answered", ""},
 		{"k8s", "release=before-stop pause=1s", "no leader-elect-lease-duration of up to 24h is enough", ""},

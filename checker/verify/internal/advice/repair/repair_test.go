@@ -91,6 +91,7 @@ func TestPairWithFencingSaysHowToGetTheToken(t *testing.T) {
 }
 
 func TestPersistenceIsTheFixForARedisRestart(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ lock, flags, want string }{
 		{"redis", "guard=reject-lower", "--counter durable"},
 		{"redis", "guard=reject-lower workload=rmw reads=fenced", "--counter durable"},
@@ -109,6 +110,7 @@ func TestPersistenceIsTheFixForARedisRestart(t *testing.T) {
 }
 
 func TestPersistenceIsOfferedForNothingElse(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	persists := func(r report.Remedy) bool { return r.Params["counter"] != "" }
 	for lock, flags := range map[string]string{"redis": "faults=pause", "python-etcd3": "faults=restart,pause"} {
 		if slices.ContainsFunc(advise(t, advicetest.Library(lock), flags).Remedies, persists) {

@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify/internal/advicetest"
+	"lockcheck/model/effort"
 )
 
 func TestFixStatesTheDefaultsThatItReliesOn(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const watchdog = "a watchdog renews the holder's own lease"
 	for _, c := range []struct{ lock, flags, want string }{
 		{"redis", "ttl=8s job-time=3s clock-jump=5.3s", watchdog + ", with about 2.666s for the interval between renewals (--renew)"},
