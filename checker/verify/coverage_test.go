@@ -24,7 +24,11 @@ func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
 			t.Errorf("the product %s names no versions", e.Name)
 		}
 	}
-	for _, e := range effort.NamedRows(t, entries, func(e specs.Entry) string { return e.Name }, "ttl", "redisson", "etcd", "row-lease") {
+	sample := effort.EveryNth(t, 4, entries, func(e specs.Entry) string { return e.Spec })
+	if testing.Short() {
+		sample = effort.NamedRows(t, entries, func(e specs.Entry) string { return e.Name }, "ttl", "redisson", "etcd", "row-lease")
+	}
+	for _, e := range sample {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, err := Library(e.Name)

@@ -15,6 +15,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify/internal/verdict/proof"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -34,6 +35,9 @@ func TestRumurAgreesOnOverlays(t *testing.T) {
 			req = Request{Faults: "reap=1", Properties: []string{"no-stale-write", "fifo", "no-herd"}}
 		}
 		t.Run(name, func(t *testing.T) {
+			if name == "zkqueue-fencing" { // it takes as long as the others together
+				effort.SkipBelow(t, effort.Exhaustive)
+			}
 			t.Parallel()
 			p := proofPlan(t, name, req)
 			if got := proof.Overlay(p.subject()); got != overlay {
