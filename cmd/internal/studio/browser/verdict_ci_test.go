@@ -136,7 +136,7 @@ func TestTheWholeQueueFitsAPhone(t *testing.T) {
 	b.shoot("queue-390")
 }
 
-func TestTheQueueHasPlaceholdersAndOneSize(t *testing.T) {
+func TestTheQueueHasPlaceholdersAndStatesItsSizes(t *testing.T) {
 	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
 	// Each run waits until the test lets it go.
 	b.onLoad(`{ const send = fetch; window.held = []; window.fetch = (url, options) => url === "api/run"
@@ -155,8 +155,6 @@ func TestTheQueueHasPlaceholdersAndOneSize(t *testing.T) {
 	b.exists("#advice li")
 	b.until(`!$(".placeholder, .busy")`)
 	b.says("#advice", "for 4 clients")
-	if text := b.text("#advice"); strings.Contains(text, "--clients 2") {
-		t.Errorf("the advice names a second size: %s", text)
-	}
+	b.says("#advice", "other faults were checked only with --clients 2")
 	b.shoot("queue-done")
 }
