@@ -37,6 +37,7 @@ func followRecommendation(t *testing.T, product, requirements string) {
 }
 
 func TestRecommendationPassesCheck(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	followRecommendation(t, "k8s", "--pause 20s --outage 60s")
 }
 

@@ -153,7 +153,7 @@ func TestDefaultAnswerIsWhole(t *testing.T) {
 	for _, name := range effort.FewerRows(t, []string{"zkqueue-fencing", "consul-go"}, names) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := clitest.Run(t, "check", name, "--brief")
+			got := clitest.Shared(t, "check", name, "--brief")
 			if strings.Contains(got.Out, "\nUndecided") || fix.MatchString(got.Out) != (got.Exit == cli.ExitUnsafe && name != "liquibase") { // no setting frees its lock
 				t.Errorf("want nothing undecided, and a fix for an UNSAFE:\n%s", got.Out)
 			}

@@ -105,7 +105,7 @@ func TestMoreClientsNeverWeakenAGate(t *testing.T) {
 		if i == 0 {
 			flags = " --faults none"
 		}
-		for _, command := range []string{"check --quiet", "compare --expect safe"} {
+		for _, command := range []string{"check --quiet", "compare --quiet --expect safe"} {
 			run := func(clients string) cli.Exit {
 				return clitest.Run(t, append(strings.Fields(command+flags+" --clients "+clients), model)...).Exit
 			}

@@ -40,7 +40,7 @@ func TestBrokenPipe(t *testing.T) {
 	env.Out = writer(func([]byte) (int, error) {
 		return 0, &os.PathError{Op: "write", Path: "/dev/stdout", Err: syscall.EPIPE}
 	})
-	if got := cli.Main([]string{"check", "ttl", "--faults", "pause=1"}, env); got != cli.ExitUnsafe {
+	if got := cli.Main([]string{"check", "lease", "--rounds", "1", "--guard", "none"}, env); got != cli.ExitUnsafe {
 		t.Errorf("exit status %d, want %d", got, cli.ExitUnsafe)
 	}
 	if stderr.Len() > 0 {

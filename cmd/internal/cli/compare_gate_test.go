@@ -62,13 +62,23 @@ var (
 	timeFlags = []string{"--ttl=20s", "--job-time=50s", "--hold=overruns", "--pause=1s", "--pause=50s"}
 )
 
+func gateSeeds(t *testing.T) (seeds []uint64) {
+	if !effort.Includes(t, effort.Standard) {
+		return []uint64{1, 4, 7, 11} // a small table for each outcome
+	}
+	for seed := range effort.Size[uint64](16, 16, 120) {
+		seeds = append(seeds, seed)
+	}
+	return seeds
+}
+
 func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	t.Chdir(t.TempDir())
 	clitest.Run(t, "init", "--model", "row.murphi")
 	clitest.Run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
 	clitest.Run(t, "init", "--model", "book.murphi", "--from", "ttl")
 	outcomes := map[cli.Exit]int{}
-	for seed := range effort.Size[uint64](4, 16, 120) {
+	for _, seed := range gateSeeds(t) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
 		target, err := verify.Open(pick(r, columns...))
@@ -106,7 +116,7 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 			}
 		})
 	}
-	if effort.Includes(t, effort.Standard) && len(outcomes) != 4 {
+	if len(outcomes) != 4 {
 		t.Errorf("the tables do not have every outcome: %v", outcomes)
 	}
 }
@@ -178,6 +188,7 @@ func requireOneHarm(t *testing.T, table []string) {
 
 // Under each single fault, a copy has its original's cell, and passes the same gates.
 func TestCopiesGateAsTheirOriginals(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
 	if !effort.Includes(t, effort.Exhaustive) {
 		names = effort.FewerRows(t, []string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})

@@ -89,6 +89,9 @@ func TestEveryFormatHasEachConditionOfASafe(t *testing.T) {
 		"ttl-fencing --faults reap",
 		"../../../specs/starter/starter.murphi --fencing",
 	}
+	if !effort.Includes(t, effort.Standard) {
+		requests = requests[2:] // the untimed ones
+	}
 	alwaysSafe := len(requests)
 	for seed := range effort.Size(0, 10, 150) {
 		if args, isCheck := strings.CutPrefix(drawRequest(t, uint64(5000+seed)), "check "); isCheck {
@@ -129,6 +132,7 @@ func states(text string, condition report.Condition) bool {
 }
 
 func TestOnlyJSONVersion2ListsTheConditions(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for version, want := range map[string]string{"1": "", "2": "the ensemble keeps its data"} {
 		text := clitest.Run(t, "check", "zkqueue-fencing", "--faults", "restart", "--format", "json", "--json-version", version).Out
 		var result struct{ Conditions []report.Condition }

@@ -35,6 +35,7 @@ func otherValues(p *verify.Plan) map[string]string {
 }
 
 func TestSettingChangesTheModelOrIsCalledIgnored(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, lock := range effort.FewerRows(t, []string{"ttl"}, []string{"ttl", "ttl-fencing", "redlock --nodes 3", "zkqueue", "zkqueue-fencing"}) {
 		base := lock + " --pause 2s"
 		values := otherValues(planOf(t, base))
@@ -69,6 +70,7 @@ func TestSettingChangesTheModelOrIsCalledIgnored(t *testing.T) {
 }
 
 func TestImpliedFeatureEqualsItsExplicitForm(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	pairs := 0
 	for _, lock := range []string{"ttl", "redlock", "zkqueue", "chubby", "lock-file", "pg-advisory", "sqs", "object-store"} {
 		plain := planOf(t, lock)

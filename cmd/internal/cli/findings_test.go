@@ -154,6 +154,7 @@ func TestSecondAddedInvariantCanBeDrawn(t *testing.T) {
 }
 
 func TestVerifySaysThatItLeavesOutARequirement(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for limit, missed := range map[string]bool{"5s": true, "5m": false} {
 		got := clitest.Run(t, strings.Fields("check redis --ttl 30s --job-time 20s --pause 15s --brief --max-failover "+limit)...).Out
 		if !strings.Contains(got, "\nVerify") || strings.Contains(oneLine(got), "Verify leaves out --max-failover.") != missed {
@@ -163,6 +164,7 @@ func TestVerifySaysThatItLeavesOutARequirement(t *testing.T) {
 }
 
 func TestOneRaceIsOneFinding(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	requests := map[string]string{
 		lockWithBug(t, "nothing"): "Verify",
 		"semaphore":               "With this fix, a lost message",
@@ -178,7 +180,7 @@ func TestOneRaceIsOneFinding(t *testing.T) {
 		if strings.HasSuffix(args, ".murphi") { // its path may have a space
 			words = []string{args}
 		}
-		got := clitest.Run(t, append([]string{"check", "--brief"}, words...)...).Out
+		got := clitest.Shared(t, slices.Concat([]string{"check"}, words, []string{"--brief"})...).Out
 		requireTexts(t, args, got, want, "Draw")
 		if strings.Contains(got, "Finding 2") {
 			t.Errorf("%s:\n%s", args, got)
@@ -226,6 +228,7 @@ const hugeUnderPause = `--! protocol huge "Large only under a pause"
 	invariant "set-in-a-pause" forall i: 0..19 do bit[i] -> paused end;`
 
 func TestUndecidedAdviceHasACommandThatRuns(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	safe := clitest.WriteModel(t, strings.Replace(hugeUnderPause, "BROKEN", "false", 1))
 	unsafe := clitest.WriteModel(t, strings.Replace(hugeUnderPause, "BROKEN", "GUARD = none", 1))
 	for _, c := range []struct {
@@ -251,8 +254,8 @@ func TestUndecidedAdviceHasACommandThatRuns(t *testing.T) {
 
 func TestLogBeginsLikeTheTerminal(t *testing.T) {
 	for _, model := range []string{"ttl", lockWithBug(t, "two_step_release")} {
-		brief, _, _ := strings.Cut(clitest.Run(t, "check", model, "--brief").Out, "More  ")
-		log := clitest.Run(t, "check", model).Out
+		brief, _, _ := strings.Cut(clitest.Shared(t, "check", model, "--brief").Out, "More  ")
+		log := clitest.Shared(t, "check", model).Out
 		top, details, _ := strings.Cut(log, "\nDetails -")
 		if oneLine(strings.ReplaceAll(brief, " \\\n", " ")) != oneLine(top) || model == "ttl" && brief != top {
 			t.Errorf("the log begins with\n%s\nand the terminal has\n%s", top, brief)
@@ -266,7 +269,7 @@ func TestLogBeginsLikeTheTerminal(t *testing.T) {
 	}
 
 	const lanes = "^ VIOLATION"
-	if strings.Contains(clitest.Run(t, "check", "ttl").Out, lanes) || !strings.Contains(clitest.Run(t, "check", "ttl", "--brief=false").Out, lanes) {
+	if strings.Contains(clitest.Shared(t, "check", "ttl").Out, lanes) || !strings.Contains(clitest.Run(t, "check", "ttl", "--brief=false").Out, lanes) {
 		t.Error("only --brief=false should draw lanes")
 	}
 }

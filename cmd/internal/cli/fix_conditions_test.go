@@ -13,6 +13,7 @@ import (
 
 // Each of these repairs loses data or repeats a job without the condition that its check assumes.
 func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	conditions := map[string]string{
 		"ttl-snowflake": `Let the lock service issue the id with the grant`,
 		"ttl --fencing --token snowflake --faults none": `counter that rises atomically with the grant`,
@@ -32,7 +33,7 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 	}
 	for _, command := range effort.SampleInputs(t, 4, slices.Sorted(maps.Keys(conditions))) {
 		want := conditions[command]
-		got := clitest.Run(t, strings.Fields("check "+command+" --brief")...)
+		got := clitest.Shared(t, strings.Fields("check "+command+" --brief")...)
 		unwrapped := strings.Join(strings.Fields(got.Out), " ")
 		if !regexp.MustCompile(` Fix .*` + want).MatchString(unwrapped) {
 			t.Errorf("check %s: want a Fix with %q in\n%s%s", command, want, got.Out, got.Err)
@@ -42,12 +43,13 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 
 // etcdctl's own token is not that of its fix and its recipe.
 func TestCodeOfAFixRunsWithoutWarning(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	codeLine := regexp.MustCompile(`(?m)^Code +lockcheck (.*)$`)
 	for lock, want := range map[string]string{
 		"etcdctl": "code etcdctl --token counter --part recipe",
 		"etcd-go": "code etcd-go --part recipe",
 	} {
-		result := clitest.Run(t, "check", lock, "--faults", "pause", "--brief").Out
+		result := clitest.Shared(t, "check", lock, "--faults", "pause", "--brief").Out
 		printed := codeLine.FindStringSubmatch(result)
 		if printed == nil || printed[1] != want {
 			t.Fatalf("want the command %q in\n%s", want, result)

@@ -92,6 +92,7 @@ func TestFaultNameAsFlagLeadsToThatFault(t *testing.T) {
 }
 
 func TestListKnowsOtherTermsForARemedy(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, query := range []string{"compare-and-swap", "Compare and Swap"} {
 		got := clitest.Run(t, "list", query).Out
 		for _, want := range []string{" cas:", "--guard compare-version --workload rmw"} {

@@ -34,7 +34,7 @@ func TestGolden(t *testing.T) {
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
-			got := clitest.Run(t, strings.Fields(c.command)...)
+			got := clitest.Shared(t, strings.Fields(c.command)...)
 			if got.Exit == cli.ExitUsage || got.Exit == cli.ExitInternal || got.Err != "" {
 				t.Fatalf("exit status %d: %s", got.Exit, got.Err)
 			}

@@ -127,6 +127,7 @@ func TestOutputsDoNotReplaceStandardInput(t *testing.T) {
 // TestNoFlagReplacesTheModel gives every flag of every command the model's name, so
 // that it covers output flags that do not exist yet.
 func TestNoFlagReplacesTheModel(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	unchanged := enterInputs(t, inputFiles)
 	refused := 0
 	for _, cmd := range cli.Commands().Commands() {

@@ -41,7 +41,7 @@ func TestInitCopiesTheLibrary(t *testing.T) {
 				}
 			}
 			compare(name, next)
-			if clitest.Run(t, "check", name, "--pause", "1s", "--max-states", "1").Exit != cli.ExitUsage {
+			if clitest.Run(t, "check", name, "--pause", "1s", "--max-states", "1", "--quiet").Exit != cli.ExitUsage {
 				compare(name+" --pause 1s", "mine.murphi --pause 1s")
 			}
 		})

@@ -1,29 +1,34 @@
 package cli_test
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
 	const expectation = "--expect no-data-loss"
-	for _, c := range []struct {
+	type row struct {
 		args    string
 		expects bool
 		says    string
 		gate    cli.Exit
-	}{
-		{"ttl,zkqueue --fencing --faults none", true, "also tries a third for zkqueue.", cli.ExitOK},
+	}
+	rows := []row{
 		{"ttl,redis --fencing --faults none", true, "misses a race that needs more", cli.ExitOK}, // they have no queue
-		{"zkqueue-no-recheck,ttl --faults crash", true, "the gate fails today", cli.ExitUnsafe},  // only three clients lose data
-		{"ttl,zkqueue --faults pause", false, "The gate searches 2 clients", cli.ExitOK},
 		{"ttl,zkqueue --faults none --property recoverable", false, "The gate searches 2 clients", cli.ExitOK},
+		{"ttl,zkqueue --fencing --faults none", true, "also tries a third for zkqueue.", cli.ExitOK},
+		{"zkqueue-no-recheck,ttl --faults crash", true, "the gate fails today", cli.ExitUnsafe}, // only three clients lose data
+		{"ttl,zkqueue --faults pause", false, "The gate searches 2 clients", cli.ExitOK},
 		{"ttl,zkqueue --faults pause --expect unsafe", false, "The gate searches 2 clients", cli.ExitOK},
-	} {
+	}
+	outcome := func(c row) string { return fmt.Sprint(c.expects, c.gate) }
+	for _, c := range effort.SampleRows(t, len(rows), rows, outcome) {
 		t.Run(c.args, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			got := clitest.Run(t, strings.Fields("init "+c.args)...)
@@ -37,7 +42,7 @@ func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
 			if strings.Contains(command[1], expectation) != c.expects || inJob != c.expects {
 				t.Errorf("the gate is %s:\n%s", command[1], got.Out)
 			}
-			if gate := clitest.Run(t, clitest.Words(t, command[1])...); gate.Exit != c.gate {
+			if gate := clitest.Run(t, append(clitest.Words(t, command[1]), "--quiet")...); gate.Exit != c.gate {
 				t.Errorf("the gate exits %d:\n%s%s", gate.Exit, gate.Out, gate.Err)
 			}
 		})

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // sleeper gives the starter a waiter that sleeps until wake() is called. It has no missed wake-up,
@@ -81,7 +82,7 @@ func TestNextJobHidesNoStuckLock(t *testing.T) {
 			edited := editedFile(t, clitest.StarterFiles[0], c.edits...)
 			clitest.ExpectViolation(t, []string{edited, "--fencing", "--faults", "none"}, c.want)
 
-			gate := clitest.Run(t, "compare", edited, "--no-cache", "--fencing", "--faults", "none", "--expect", "safe")
+			gate := clitest.Run(t, "compare", edited, "--no-cache", "--fencing", "--faults", "none", "--expect", "safe", "--quiet")
 			if (gate.Exit == cli.ExitOK) != (c.want == "") {
 				t.Errorf("the gate: %+v", gate)
 			}
@@ -91,6 +92,7 @@ func TestNextJobHidesNoStuckLock(t *testing.T) {
 
 // Each lock is correct, but its first model lets a client leave halfway. The second does what the result says.
 func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	latch := func(report string) [][2]string {
 		return [][2]string{
 			{"idle, working", "idle, latched, working"},
@@ -171,6 +173,7 @@ func TestClientThatHasLeftTakesNoStepInAnyShortModel(t *testing.T) {
 }
 
 func TestOldCopyLetsAClientThatHasLeftFinishWhatItOwes(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	// The service grants a request that its client has abandoned, and a live session keeps that lock.
 	orphan := func(report string) [][2]string {
 		return [][2]string{
@@ -258,6 +261,7 @@ func TestCrashDoesNotMoveADepartedClientToItsRestingPhase(t *testing.T) {
 }
 
 func TestGrantThatAnOldCopyMayDiscardGetsAWarning(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const warning = "may grant the lock to a client that has left"
 	for grant, warns := range map[string]bool{
 		"note_grant(d);": true,
@@ -280,6 +284,7 @@ func TestGrantThatAnOldCopyMayDiscardGetsAWarning(t *testing.T) {
 }
 
 func TestModelThatCannotFindAMissedWakeUpSaysSo(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const (
 		neverLeaves = "No client ever leaves"
 		role        = "`role optional` changes no verdict"
@@ -358,6 +363,7 @@ func TestProofBlamesNoFaultForAHangThatNeedsNone(t *testing.T) {
 }
 
 func TestResetCounterGetsAPlainDiagnosis(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const reset = "    version := 0;\n    reset(c);"
 	model := editedFile(t, clitest.StarterFiles[0], [2]string{"end;\n    reset(c);", "end;\n" + reset})
 	before, _, _ := strings.Cut(fileText(t, model), reset)

@@ -7,9 +7,11 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 func TestListFindsBugsAndFlagsWithTheirCommands(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for query, want := range map[string]string{"quorum": "check redlock", "GUID": "check zkqueue", "session expired": "check zkqueue", "drift": "--drift"} {
 		got := clitest.Run(t, "list", query)
 		command := regexp.MustCompile(`(?m)^    lockcheck (.*` + want + `.*)`).FindStringSubmatch(got.Out)

@@ -85,7 +85,7 @@ func TestFixOfACoreLockComesBeforeTheDetails(t *testing.T) {
 	for _, args := range effort.SampleInputs(t, 5, requests) {
 		t.Run(args, func(t *testing.T) {
 			t.Parallel()
-			text := clitest.Run(t, strings.Fields("check "+args)...).Out
+			text := clitest.Shared(t, strings.Fields("check "+args)...).Out
 			lineOf := func(label string) int {
 				return 1 + slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool { return strings.HasPrefix(line, label) })
 			}

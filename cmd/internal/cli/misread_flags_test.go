@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 func TestMisreadFlagGetsOneLine(t *testing.T) {
@@ -38,6 +39,7 @@ func TestMisreadFlagGetsOneLine(t *testing.T) {
 }
 
 func TestRenewedLeaseNamesTheOptionForAFixedOne(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for flags, want := range map[string]bool{"--ttl 10s": true, "--lease-time 10s": false, "--lockWatchdogTimeout 10000": false, "--ttl 10s --renewal off": false} {
 		got := clitest.Run(t, strings.Fields("check redisson --faults none --brief "+flags)...)
 		if strings.Contains(got.Out, "give --lease-time") != want {

@@ -33,8 +33,8 @@ func TestForgottenCallPassesNoGate(t *testing.T) {
 		for _, call := range []string{"note_start();", "note_grant(c);", "sent[c].stamp := stamp_of(c);", "note_accept(sent[c].stamp, data);"} {
 			edited := editedFile(t, file, [2]string{call, ""})
 			for _, expected := range []string{"safe", "no-data-loss"} {
-				if got := clitest.Run(t, "compare", edited, "--no-cache", "--faults", "pause", "--expect", expected); got.Exit == cli.ExitOK {
-					t.Errorf("%s without %s passes --expect %s:\n%s", filepath.Base(file), call, expected, got.Out)
+				if got := clitest.Run(t, "compare", edited, "--quiet", "--no-cache", "--faults", "pause", "--expect", expected); got.Exit == cli.ExitOK {
+					t.Errorf("%s without %s passes --expect %s", filepath.Base(file), call, expected)
 				}
 			}
 		}
@@ -90,7 +90,7 @@ func TestUpgradeNotesMendTheGoalOfAnOldCopy(t *testing.T) {
 func TestRecordingOfAReleasedTextbookModelReplays(t *testing.T) {
 	released := releasedTextbook(t, "ttl")
 	recording := filepath.Join(t.TempDir(), "run.json")
-	clitest.Run(t, "check", released, "--faults", "pause", "--format", "json", "-o", recording)
+	clitest.Run(t, "check", released, "--faults", "pause", "--format", "json", "-o", recording, "--quiet")
 
 	for _, file := range []string{released, clitest.TextbookFile("ttl")} {
 		if got := clitest.Run(t, "replay", recording, file); got.Exit == cli.ExitUsage || !strings.Contains(got.Out, "VIOLATION") {

@@ -131,7 +131,7 @@ func drawGoModel(seed uint64) *gomodel.Model[struct{ N int }] {
 
 func TestGoResultHasOneAnswer(t *testing.T) {
 	withOtherHarm := 0
-	for seed := range uint64(80) {
+	for seed := range effort.Size[uint64](20, 80) {
 		r, err := verify.CheckModel(t.Context(), drawGoModel(seed))
 		if err != nil {
 			t.Fatal(err)
@@ -161,6 +161,7 @@ func TestGoResultHasOneAnswer(t *testing.T) {
 }
 
 func TestDurationsGetOneSentence(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const enough = "With a lease of 60s, a pause of 60s is enough. Give yours with --pause."
 	cases := []timingCase{
 		{"check redis --ttl 60s", cli.ExitUnsafe, enough, "12s"},
@@ -180,6 +181,7 @@ func TestDurationsGetOneSentence(t *testing.T) {
 }
 
 func TestSafeTriesOneMoreClient(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const warning = "But outside this check: one more client can overwrite data --clients "
 	const inJSON = `"extra_client": { "flags": "--clients 3", "outcome": "breaks", "violated": "no-stale-write" }`
 	cases := []timingCase{
@@ -198,6 +200,7 @@ func TestSafeTriesOneMoreClient(t *testing.T) {
 }
 
 func TestFactStandsOnce(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ args, fact string }{
 		{"check ttl --clients 1 --faults none --brief", "one client cannot race"},
 		{"check redlock --nodes 3 --faults none", "clock jump can"},
@@ -212,6 +215,7 @@ func TestFactStandsOnce(t *testing.T) {
 }
 
 func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	cases := []timingCase{
 		{"check sqs --faults duplicate", cli.ExitUnsafe, "", "see --faults duplicate"},
 		{"check sqs --faults pause", cli.ExitUnsafe, "see --faults duplicate", ""},
@@ -223,6 +227,7 @@ func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 }
 
 func TestFixIsForTheHarmShown(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const usualFix = "Fix Fencing needs a token that always rises, and this lock has none. Use etcd or ZooKeeper with fencing."
 	timingCase{"check redlock --fencing --nodes 3 --brief", cli.ExitUnsafe, usualFix, "First"}.check(t, "")
 }
@@ -232,6 +237,7 @@ func TestLastRemainingFaultIsNamed(t *testing.T) {
 }
 
 func TestReassuranceClaimsOnlyWhatWasChecked(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	timingCase{"check ttl-snowflake --brief", cli.ExitUnsafe, "a newer holder's data despite client crashes, delayed messages and client pauses.", "these faults"}.check(t, "")
 	timingCase{"check ttl-fencing --workload rmw --faults pause --brief", cli.ExitUnsafe, "an update can be lost", "never overwrites"}.check(t, "")
 }

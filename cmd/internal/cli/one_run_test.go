@@ -111,6 +111,7 @@ func TestDataFormatsKeepTheShortestRun(t *testing.T) {
 }
 
 func TestMarkdownShowsThePacedRun(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, command := range []string{"check ttl", "compare ttl --expect safe --no-cache"} {
 		got := clitest.Run(t, strings.Fields(command+" --ttl 10s --pause 15s --format md")...).Out
 		if !strings.Contains(got, "15. at 15s, storage accepts") || !strings.Contains(got, "The shortest has 13") || strings.Contains(got, "violated after 13") {

@@ -20,6 +20,7 @@ var quickCommands = strings.NewReplacer(
 	"SUMMARY", "threshold ttl",
 	"EXPLAIN", "explain lease --faults crash",
 	"CHECK", "check lease --faults none",
+	"RACE", "check lease --rounds 1 --guard none",
 )
 
 const quickSuite = "version: 1\nchecks: [{name: a, protocol: lease, faults: none, expect: safe}]\n"
@@ -115,8 +116,8 @@ var suggestedCommand = regexp.MustCompile("did you mean `lockcheck (.*)`\\?\n$")
 func TestHintForAFormatAndAFileWorksAsPrinted(t *testing.T) {
 	inFolderWithInputs(t)
 	for _, c := range []struct{ command, flags, file, format string }{
-		{"check ttl", "--dot race.dot", "race.dot", "dot"},
-		{"check ttl", "--json result.json", "result.json", "json"},
+		{"RACE", "--dot race.dot", "race.dot", "dot"},
+		{"RACE", "--json result.json", "result.json", "json"},
 		{"TABLE", "--junit report.xml", "report.xml", "junit"},
 		{"TABLE", "--junit report.xml --markdown 'my table.md'", "my table.md", "md"}, // the first exists by now
 		{"SUITE", "-o result.txt --sarif=findings", "findings", "sarif"},

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // These tests give a short model a bug, and expect a result about that bug.
@@ -23,6 +24,7 @@ func retriesExtendTheLease(delay string) [][2]string {
 }
 
 func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const (
 		check   = "check FILE --fencing --max-failover 40s --brief"
 		blocked = "no other client gets the lock within 24h of its holder's crash"
@@ -63,6 +65,7 @@ func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
 }
 
 func TestUndecidedTakeoverIsNeverSafe(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, 1s]")...)
 	statuses := map[cli.Exit]bool{}
 	for states := 40; states <= 640; states += states / 2 {
@@ -78,6 +81,7 @@ func TestUndecidedTakeoverIsNeverSafe(t *testing.T) {
 }
 
 func TestModelWithTimersShowsItsRunWithoutAFault(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	renewsNothing := [2]string{` while renews(c) restarts "Expire"(c)`, " while renews(c)"}
 	for name, file := range map[string]string{
 		"the untimed model needs a pause": editedFile(t, clitest.HeartbeatFile, renewsNothing),
@@ -101,6 +105,7 @@ func TestModelWithTimersShowsItsRunWithoutAFault(t *testing.T) {
 
 // A timed check does not look for a stuck lock, so this run without a fault may not keep to the timers.
 func TestStuckRunWithoutAFaultSaysThatItIgnoresTimers(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;", ""}, [2]string{": !in_flight(c))", ": false)"})
 	for _, command := range []string{"check FILE --fencing --brief", "check FILE --fencing --format md"} {
 		timingCase{command, cli.ExitUnsafe, "if the model's timers may fire at any time", "All it takes"}.check(t, file)
@@ -108,6 +113,7 @@ func TestStuckRunWithoutAFaultSaysThatItIgnoresTimers(t *testing.T) {
 }
 
 func TestFixDoesNotUndoTheRepairOfAnotherBug(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	// The row never expires, so a crash blocks it, unless a waiter's clean-up wrongly frees it.
 	file := editedFile(t, clitest.StarterFiles[0], hasFixedFlag,
 		[2]string{"idle, working", "idle, waiting, working"},
@@ -126,6 +132,7 @@ func TestFixDoesNotUndoTheRepairOfAnotherBug(t *testing.T) {
 }
 
 func TestCopyOfRedisLeadsWithItsWrongRelease(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := filepath.Join(t.TempDir(), "mine.murphi")
 	timingCase{"init --model FILE --from redis", cli.ExitOK, "", ""}.check(t, file)
 	text := briefText(t, "check", file, "--release", "two-step")

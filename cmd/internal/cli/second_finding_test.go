@@ -32,6 +32,7 @@ func secondFindingOf(t *testing.T, args ...string) secondFinding {
 }
 
 func TestSecondFindingIsCompleteInItself(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	intrudes := editedFile(t, clitest.StarterFiles[0], withRules(`rule "Intrude" runs(c, idle) ==> begin phase[c] := working; end;`))
 	hangs := editedFile(t, clitest.StarterFiles[0], wakesLast...)
 	type row struct {
@@ -68,6 +69,7 @@ func TestSecondFindingIsCompleteInItself(t *testing.T) {
 }
 
 func TestSecondFindingNamesItsNumberOfClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	// With two clients, only a crash loses the one wake-up.
 	losesWakeUp := [2]string{"!paused[c] ==> begin reset(c); end;", "!paused[c] ==> begin reset(c); undefine last; end;"}
 	hangs := editedFile(t, clitest.StarterFiles[0], append(slices.Clone(wakesLast), losesWakeUp)...)
@@ -85,9 +87,12 @@ func TestStuckLockGetsNoAdviceAboutOverlap(t *testing.T) {
 
 func TestGateForThreeClientsSearchesThree(t *testing.T) {
 	limits := [][2]string{{"names A B C D", "names A B"}, {"clients 1..4", "clients 1..2"}}
+	if !effort.Includes(t, effort.Standard) {
+		limits = limits[:1]
+	}
 	gate := func(flags string, edits ...[2]string) cli.Exit {
 		model := editedFile(t, clitest.StarterFiles[0], edits...)
-		return clitest.Run(t, append(strings.Fields("compare --no-cache --fencing --faults none --expect safe "+flags), model)...).Exit
+		return clitest.Run(t, append(strings.Fields("compare --quiet --no-cache --fencing --faults none --expect safe "+flags), model)...).Exit
 	}
 	for _, limit := range limits {
 		broken := append(slices.Clone(wakesLast), limit)

@@ -36,9 +36,9 @@ func withPrivateObserver(t *testing.T, file string) string {
 	return copied
 }
 
-func checkWith(t *testing.T, file, flags string) *modelResult {
+func checkWith(t *testing.T, file, flags string) *clitest.Result {
 	t.Helper()
-	return resultOf(t, append([]string{"check", file}, strings.Fields(flags)...)...)
+	return clitest.Check(t, append([]string{file}, strings.Fields(flags)...)...)
 }
 
 func TestStaleReadsShareANumber(t *testing.T) {
@@ -58,6 +58,7 @@ func TestStaleReadsShareANumber(t *testing.T) {
 }
 
 func TestEditsHaveTheSameResultsWithAPrivateObserver(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	starter := clitest.StarterFiles[0]
 	edits := readEdits(t, starter)
 	for _, e := range effort.FewerRows(t, edits[:1], edits) {
@@ -69,7 +70,7 @@ func TestEditsHaveTheSameResultsWithAPrivateObserver(t *testing.T) {
 			}
 			tidied, whole := checkWith(t, edited, flags), checkWith(t, withPrivateObserver(t, edited), flags)
 			if tidied.Verdict != whole.Verdict || tidied.Length("no-lost-update") != whole.Length("no-lost-update") {
-				t.Errorf("got %+v, and with a private observer %+v", tidied.Result, whole.Result)
+				t.Errorf("got %+v, and with a private observer %+v", tidied, whole)
 			}
 		})
 	}

@@ -46,6 +46,7 @@ func TestStepsSayWhatTheRaceNeeds(t *testing.T) {
 }
 
 func TestSentencesAreAboutTheResultShown(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	requireWordings(t, []wording{
 		{args: "dynamodb --heartbeat 5s", has: `did you mean --heartbeat-period\?`},
 		{args: "redis-py --ttl 8s --job-time 20s", has: `Raise timeout to 25s`, lacks: `lock_timeout`},

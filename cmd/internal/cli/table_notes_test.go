@@ -137,8 +137,12 @@ func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 				t.Fatalf("want a note:\n%s", reference)
 			}
 
+			var markdown string
 			for _, layout := range tableLayouts {
 				table := run(drawn.columns, layout.flags...)
+				if slices.Contains(layout.flags, "md") {
+					markdown = table
+				}
 				for _, fault := range drawn.faults {
 					want := terminalForm.notesOf(reference, fault, alone, 0)
 					if diff := cmp.Diff(want, layout.notesOf(table, fault, drawn.columns, 0)); diff != "" {
@@ -147,17 +151,16 @@ func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 				}
 			}
 
-			table := run(drawn.columns, "--format", "md")
 			for _, fault := range drawn.faults {
 				want := conditionsOfSafe(t, alone[0], "--faults", fault)
 				isSafe := strings.HasPrefix(textCell(reference, fault, alone, 0), "SAFE") // an n/a has only a version's condition
 				if diff := cmp.Diff(want, conditionsOfCell(t, alone[0], "--faults", fault), cmpopts.EquateEmpty()); isSafe && want != nil && diff != "" {
 					t.Errorf("under %s, the conditions in JSON differ (-check +cell):\n%s", fault, diff)
 				}
-				stated := slices.Concat(terminalForm.notesOf(reference, fault, alone, 0), columnAssumptions(table, alone[0]))
+				stated := slices.Concat(terminalForm.notesOf(reference, fault, alone, 0), columnAssumptions(markdown, alone[0]))
 				for _, condition := range want {
 					if !strings.Contains(wordsOf(strings.Join(stated, " ")), wordsOf(condition.Text)) {
-						t.Errorf("under %s, %q is missing:\n%s", fault, condition.Text, table)
+						t.Errorf("under %s, %q is missing:\n%s", fault, condition.Text, markdown)
 					}
 				}
 			}
@@ -168,7 +171,7 @@ func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 // conditionsOfSafe returns those of a check, or nil unless it is SAFE.
 func conditionsOfSafe(t *testing.T, args ...string) []report.Condition {
 	t.Helper()
-	result := clitest.Run(t, slices.Concat([]string{"check", "--format", "json", "--json-version", "2"}, args)...)
+	result := clitest.Shared(t, slices.Concat([]string{"check"}, args, []string{"--format", "json", "--json-version", "2"})...)
 	if result.Exit != 0 {
 		return nil
 	}

@@ -90,13 +90,18 @@ func TestUndecidedHarmLooksUndecided(t *testing.T) {
 	const table = "compare zkqueue-fencing --faults duplicate,pause --max-states 3000"
 	checkCases(t,
 		timingCase{table, cli.ExitOK, "whether it can also overwrite data was not decided", ""},
-		timingCase{table + " --format md", cli.ExitOK, "❔ **repeats, more?**", ""},
-		timingCase{table + " --format json", cli.ExitOK, "may also lose data", ""},
 		timingCase{table + " --expect no-data-loss", cli.ExitIncomplete, "may also lose data", ""},
 	)
+	if effort.Includes(t, effort.Standard) {
+		checkCases(t,
+			timingCase{table + " --format md", cli.ExitOK, "❔ **repeats, more?**", ""},
+			timingCase{table + " --format json", cli.ExitOK, "may also lose data", ""},
+		)
+	}
 }
 
 func TestSizeIsNoPartOfAFix(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	timingCase{"compare FILE --clients 3", cli.ExitOK, "(--fencing) and any read. That was checked only with --clients 2.", ""}.check(t, clitest.HeartbeatFile)
 }
 
@@ -125,6 +130,7 @@ func TestLatencyMakesAMissingWriteTimeoutMatter(t *testing.T) {
 }
 
 func TestJSONKeepsItsReleasedKeys(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const safe = "check redisson --ttl 30s --pause 15s --json-version 2"
 	checkCases(t,
 		timingCase{safe, cli.ExitOK, `"recipes": [ "lockcheck code redisson --part recipe" ]`, `"fix": null`},
@@ -158,6 +164,7 @@ func TestSessionDoesNotExpireBeforeItsTokenExists(t *testing.T) {
 }
 
 func TestGuardDoesNotExcuseAClientThatNoticesAPartitionTooLate(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const late = "check zkqueue-session-recreated --fencing --session-timeout 10s --notice 10s --faults pause,partition"
 	timingCase{late + " --property no-false-start --quiet", cli.ExitUnsafe, "", ""}.check(t, "")
 }
@@ -184,7 +191,7 @@ checks:
 		if err := os.WriteFile(file, []byte(strings.Replace(suite, "LATENCY", latency, 1)), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		timingCase{"compare FILE", want, "", ""}.check(t, file)
+		timingCase{"compare FILE --quiet", want, "", ""}.check(t, file)
 	}
 }
 

@@ -67,13 +67,14 @@ func TestWarnsOfAStepThatNoPausePrecedes(t *testing.T) {
 		}
 	}
 	atomic := editedFile(t, file, [2]string{"line W1", "line W1 atomic"})
-	if got := clitest.Run(t, "check", atomic, "--faults", "pause", "--fail-on", "untested"); got.Exit != cli.ExitOK {
+	if got := clitest.Run(t, "check", atomic, "--faults", "pause", "--fail-on", "untested", "--quiet"); got.Exit != cli.ExitOK {
 		t.Errorf("marked atomic: %+v", got)
 	}
 }
 
 // Following the warning gives the right limit, and removes the warning.
 func TestWarnsOfARestartedTimer(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.HeartbeatFile, [2]string{" while renews(c)", ""})
 	for args, kind := range map[string]report.CaveatKind{
 		"threshold": report.CaveatUntested, "threshold --vary max-pause --faults pause=1": report.CaveatUntested,
@@ -170,12 +171,12 @@ func TestRunningOutOfTokensIsNoViolation(t *testing.T) {
 	} {
 		args := []string{c.file, "--faults", c.faults}
 		for _, deadlock := range []string{"off", "stuck"} {
-			if got := clitest.Run(t, append([]string{"check", "--ranks", "off", "--deadlock", deadlock}, args...)...); got.Exit != c.bounded {
+			if got := clitest.Run(t, append([]string{"check", "--quiet", "--ranks", "off", "--deadlock", deadlock}, args...)...); got.Exit != c.bounded {
 				t.Errorf("%s --deadlock %s: %+v", args, deadlock, got)
 			}
 		}
 		exported := clitest.Run(t, append([]string{"export"}, args...)...)
-		if got := clitest.Run(t, "check", clitest.WriteModel(t, exported.Out)); got.Exit != c.export {
+		if got := clitest.Run(t, "check", clitest.WriteModel(t, exported.Out), "--quiet"); got.Exit != c.export {
 			t.Errorf("the export of %s: %+v", args, got)
 		}
 	}

@@ -34,7 +34,7 @@ func (c timingCase) check(t *testing.T, file string) {
 	for i, arg := range args {
 		args[i] = strings.ReplaceAll(arg, "FILE", file)
 	}
-	got := clitest.Run(t, args...)
+	got := clitest.Shared(t, args...)
 	text := strings.Join(strings.Fields(got.Out+got.Err), " ")
 	if got.Exit != c.exit || !strings.Contains(text, c.want) || c.not != "" && strings.Contains(text, c.not) {
 		t.Errorf("%s: want status %d with %q and without %q, got %d\n%s%s", c.args, c.exit, c.want, c.not, got.Exit, got.Out, got.Err)
@@ -42,6 +42,7 @@ func (c timingCase) check(t *testing.T, file string) {
 }
 
 func TestIgnoredTimersGetBothResults(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const safe = "it is SAFE without faults and for one client pause of up to 8s."
 	const prevented = "With them, this cannot happen with one client pause of up to 8s (--timing bounded --faults pause=1)."
 	file := editedFile(t, clitest.HeartbeatFile, restsOnTimers)

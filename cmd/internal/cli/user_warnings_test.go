@@ -22,6 +22,7 @@ func editNamed(t *testing.T, file, name string) starterEdit {
 
 // The code in a warning's fix gives the right result, and removes the warning.
 func TestFollowingAWarning(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const declaration = "TIMED: false;  --! timing"
 	for _, c := range []struct {
 		file, edit, old string

@@ -51,6 +51,7 @@ func TestLeavingRevealsAMissedWakeUpAndIsNoFault(t *testing.T) {
 
 // Each verdict must be that of the model without its rule Leave.
 func TestLeavingNeitherStarvesNorDeadlocks(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	faults := effort.Size([]string{"none"}, []string{"none", "crash=1"}, []string{"none", "crash=1", "crash", "pause=1"})
 	for _, file := range clitest.StarterFiles {
 		stays := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
@@ -193,6 +194,7 @@ func TestPlainModelNeedNotReportReads(t *testing.T) {
 }
 
 func TestOnlyAPropertyFlagRequiresTheOrderOfResources(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const property = "no-cross-resource-stale-write"
 	two := editedFile(t, clitest.StarterFiles[0], [2]string{"{ data }", "{ data, index }"},
 		[2]string{`  rule "Release"`, `rule "Index" runs(c, ready) & holds(c) ==> begin note_accept(stamp_of(c), index); end;
@@ -204,7 +206,7 @@ func TestOnlyAPropertyFlagRequiresTheOrderOfResources(t *testing.T) {
 		"--expect no-data-loss --property all":         cli.ExitUnsafe,
 		"--expect no-data-loss --property " + property: cli.ExitUnsafe,
 	} {
-		args := append([]string{"compare", two, "--no-cache", "--fencing", "--faults", "pause"}, strings.Fields(flags)...)
+		args := append([]string{"compare", two, "--quiet", "--no-cache", "--fencing", "--faults", "pause"}, strings.Fields(flags)...)
 		if got := clitest.Run(t, args...); got.Exit != want {
 			t.Errorf("%s: %+v", flags, got)
 		}
@@ -226,6 +228,7 @@ func TestOnlyAPropertyFlagRequiresTheOrderOfResources(t *testing.T) {
 }
 
 func TestShortModelsSayThatALeaseMayExpireBeforeTheRelease(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, file := range []string{clitest.StarterFiles[0], clitest.HeartbeatFile, clitest.TextbookFile("ttl"), clitest.TextbookFile("redlock")} {
 		long := clitest.Run(t, "check", file, "--faults", "none", "--brief=false").Out
 		text := strings.Join(strings.Fields(long), " ")
