@@ -322,17 +322,15 @@ func TestEverySettingAgrees(t *testing.T) {
 	const own = "testdata/agreement.murphi"
 	bases := []draw{
 		{protocol: own, flags: map[string]string{}},
-		{protocol: own, flags: map[string]string{"fencing": "true"}},
 		{protocol: own, flags: map[string]string{"pause": "5s"}},
+		{protocol: "k8s", flags: map[string]string{"outage": "1s", "max-states": "700"}},
+	}
+	if effort.Includes(t, effort.Exhaustive) {
+		bases = append(bases,
+			draw{protocol: own, flags: map[string]string{"fencing": "true"}},
+			draw{protocol: "redis", flags: map[string]string{"faults": "crash", "max-states": "700"}})
 	}
 	matters := map[string]bool{}
-	if effort.Includes(t, effort.Extended) {
-		bases = append(bases,
-			draw{protocol: "k8s", flags: map[string]string{"outage": "1s", "max-states": "700"}},
-			draw{protocol: "redis", flags: map[string]string{"faults": "crash", "max-states": "700"}})
-	} else {
-		matters["outage"], matters["outage-kind"], matters["max-failover"] = true, true, true // only products have them
-	}
 	for _, base := range bases {
 		target, err := verify.Open(base.protocol)
 		if err != nil {
@@ -370,7 +368,7 @@ func TestRandomRequestsAgree(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redis", "etcd-go") {
+	for _, e := range sampleEntries(t, 40, entries, "redis", "etcd-go") {
 		i := slices.IndexFunc(entries, func(other specs.Entry) bool { return other.Name == e.Name }) // the same seed in any sample
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()

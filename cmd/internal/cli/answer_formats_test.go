@@ -33,7 +33,7 @@ func opening(t *testing.T, format, output string) string {
 
 func TestEachFormatOpensWithTheWholeAnswer(t *testing.T) {
 	requests := []string{"ttl-fencing --faults clock-jump", "ttl --ttl 10s --pause 5s", "ttl --max-states 50"}
-	for seed := range effort.Size(2, 8, 60, 300) {
+	for seed := range effort.Size(2, 8, 12, 300) {
 		if args, ok := strings.CutPrefix(drawRequest(t, uint64(1660+seed)), "check "); ok {
 			requests = append(requests, args)
 		}
@@ -110,7 +110,8 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 		{"explain ttl --ttl 30s --faults duplicate --brief", "text", "The model leaves out duplicate responses and renewals"},
 		{"map redis-py --renew 10s --faults pause=1 --x ttl=20s..40s --y max-pause=1s..40s", "text svg", threadLocal},
 	}
-	for _, c := range effort.FewerRows(t, claims[:1], claims) {
+	command := func(c claim) string { return strings.Fields(c.command)[0] }
+	for _, c := range effort.FewerRows(t, claims[:1], effort.EveryNth(t, 5, claims, command)) {
 		t.Run(c.command, func(t *testing.T) {
 			t.Parallel()
 			for format := range strings.FieldsSeq(c.formats) {

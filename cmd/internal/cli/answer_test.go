@@ -37,7 +37,7 @@ func TestBriefSafeIsPlain(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
-	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs") {
+	for _, e := range sampleEntries(t, 16, entries, "redisson", "k8s-lease-fencing", "sqs") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)
@@ -143,12 +143,21 @@ func TestDefaultAnswerIsWhole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	names := []string{"ttl", "ttl-fencing", "redlock", "zkqueue", "zkqueue-fencing"}
+	core := []string{"ttl", "ttl-fencing", "redlock", "zkqueue", "zkqueue-fencing"}
+	var products []string
 	for _, e := range entries {
-		if e.Base != "" || e.Options() != nil && !slices.Contains(names, e.Name) {
-			names = append(names, e.Name)
+		if e.Base != "" || e.Options() != nil && !slices.Contains(core, e.Name) {
+			products = append(products, e.Name)
 		}
 	}
+	outcome := func(name string) string {
+		if name == "consul-go" || name == "liquibase" {
+			return name
+		}
+		entry, _ := specs.Find(name)
+		return entry.Verdict
+	}
+	names := append(core, effort.EveryNth(t, 8, products, outcome)...)
 	fix := regexp.MustCompile(`(?m)^Fix `)
 	for _, name := range effort.FewerRows(t, []string{"zkqueue-fencing", "consul-go"}, names) {
 		t.Run(name, func(t *testing.T) {

@@ -88,12 +88,7 @@ func TestBaselineForAnyClientsNoticesAStuckThirdClient(t *testing.T) {
 // The edits are seeded: each drops one statement or one conjunct of a short model's rules.
 func TestMoreClientsNeverWeakenAGate(t *testing.T) {
 	models := []string{clitest.WriteModel(t, handover)}
-	seeds := 0
-	if effort.Includes(t, effort.Extended) {
-		seeds = 60
-	} else if effort.Includes(t, effort.Standard) {
-		seeds = 4
-	}
+	seeds := effort.RowCount(t, 0, 4, 15, 60)
 	for seed := range seeds {
 		random := rand.New(rand.NewPCG(142, uint64(seed)))
 		models = append(models, withoutOnePart(t, random, clitest.StarterFiles[seed%len(clitest.StarterFiles)]))

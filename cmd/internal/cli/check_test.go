@@ -24,7 +24,7 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "ttl", "redisson", "zkqueue-fencing") {
+	for _, e := range sampleEntries(t, 4, entries, "ttl", "redisson", "zkqueue-fencing") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			args, req := []string{"check", e.Name, "--format", "json"}, verify.Request{}

@@ -34,7 +34,7 @@ func TestClaims(t *testing.T) {
 		requests = requests[2:6] // small ones, with each kind of command
 	}
 	requests = append(requests, "check proper-lockfile", "check "+phrase.Shell(lockWithBug(t, "two_step_release")))
-	for seed := range cmp.Or(*claimRequests, effort.Size(0, 2, 24)) {
+	for seed := range cmp.Or(*claimRequests, effort.Size(0, 2, 2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
 	}
 	for _, request := range requests {

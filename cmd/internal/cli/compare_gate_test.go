@@ -66,7 +66,7 @@ func gateSeeds(t *testing.T) (seeds []uint64) {
 	if !effort.Includes(t, effort.Standard) {
 		return []uint64{1, 4, 7, 11} // a small table for each outcome
 	}
-	for seed := range effort.Size[uint64](16, 16, 120) {
+	for seed := range effort.Size[uint64](16, 16, 16, 120) {
 		seeds = append(seeds, seed)
 	}
 	return seeds
@@ -191,7 +191,7 @@ func TestCopiesGateAsTheirOriginals(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
 	if !effort.Includes(t, effort.Exhaustive) {
-		names = effort.FewerRows(t, []string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})
+		names = effort.FewerRows(t, []string{"cas"}, []string{"cas", "terraform", "sqs"})
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {

@@ -93,7 +93,7 @@ func TestEveryFormatHasEachConditionOfASafe(t *testing.T) {
 		requests = requests[2:] // the untimed ones
 	}
 	alwaysSafe := len(requests)
-	for seed := range effort.Size(0, 10, 150) {
+	for seed := range effort.Size(0, 10, 10, 150) {
 		if args, isCheck := strings.CutPrefix(drawRequest(t, uint64(5000+seed)), "check "); isCheck {
 			requests = append(requests, args)
 		}
@@ -172,7 +172,7 @@ func TestBriefResultOfTheCatalogueHasItsRunAndEachConditionOnce(t *testing.T) {
 		entry, _ := specs.Find(name)
 		entries = append(entries, entry)
 	}
-	for _, entry := range effort.NamedRows(t, entries, clitest.EntryName, "ttl-fencing", "lock-file", "sqs") {
+	for _, entry := range sampleEntries(t, 20, entries, "ttl-fencing", "lock-file", "sqs") {
 		t.Run(entry.Name, func(t *testing.T) {
 			t.Parallel()
 			r := completed(t, planOf(t, entry.Name))

@@ -59,7 +59,7 @@ func TestCoverageAgreesWithTimedSearch(t *testing.T) {
 		effort.SkipBelow(t, effort.Extended)
 	}
 	compared := 0
-	for seed := range cmp.Or(*coverageRequests, 30) {
+	for seed := range cmp.Or(*coverageRequests, effort.Size(12, 12, 12, 30)) {
 		timed, args := drawGuardedPlan(t, uint64(seed))
 		untimed := timed.ForAllDurations()
 		if untimed == nil {

@@ -60,19 +60,23 @@ func TestCutSearches(t *testing.T) {
 	if effort.Includes(t, effort.Extended) {
 		cases = append(cases,
 			newCutCase("check", editedFile(t, clitest.HeartbeatFile, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})+" --faults crash"),
-			newCutCase("check", "redlock --nodes 3 --restart delayed --faults restart --away 1s"),
 			newCutCase("expect-safe", "zkqueue --recheck no --faults crash"),
-			newCutCase("expect-no-data-loss", "zkqueue --recheck no --faults crash --clients 20"),
 			newCutCase("expect-no-data-loss", "ttl-fencing --faults clock-jump --clients any"),
 			newCutCase("update-baseline", "ttl-fencing --faults clock-jump --clients any"),
-			newCutCase("suite", "zkqueue-fencing --watch parent --faults none --clients any"),
 			newCutCase("expect-safe", "ttl --pause 1s --clients any"),
-			newCutCase("check", "ttl-fencing --faults duplicate --clients 20"),
-			newCutCase("check", "k8s --outage 1s --shutdown 60s"),
 			newCutCase("baseline", "ttl --faults duplicate --fencing true --ttl 10s"),
 		)
 	}
-	for seed := range cmp.Or(*cutRequests, effort.Size(0, 0, len(cutForms))) {
+	if effort.Includes(t, effort.Exhaustive) {
+		cases = append(cases,
+			newCutCase("check", "redlock --nodes 3 --restart delayed --faults restart --away 1s"),
+			newCutCase("expect-no-data-loss", "zkqueue --recheck no --faults crash --clients 20"),
+			newCutCase("suite", "zkqueue-fencing --watch parent --faults none --clients any"),
+			newCutCase("check", "ttl-fencing --faults duplicate --clients 20"),
+			newCutCase("check", "k8s --outage 1s --shutdown 60s"),
+		)
+	}
+	for seed := range cmp.Or(*cutRequests, effort.Size(0, 0, 1, len(cutForms))) {
 		cases = append(cases, drawCutCase(t, seed))
 	}
 

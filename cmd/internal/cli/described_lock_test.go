@@ -36,10 +36,15 @@ func otherValues(p *verify.Plan) map[string]string {
 
 func TestSettingChangesTheModelOrIsCalledIgnored(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	for _, lock := range effort.FewerRows(t, []string{"ttl"}, []string{"ttl", "ttl-fencing", "redlock --nodes 3", "zkqueue", "zkqueue-fencing"}) {
+	locks := []string{"ttl", "redlock --nodes 3", "zkqueue", "ttl-fencing", "zkqueue-fencing"}
+	for _, lock := range effort.FewerRows(t, locks[:1], effort.LargeRows(t, locks[:3], locks)) {
 		base := lock + " --pause 2s"
 		values := otherValues(planOf(t, base))
-		for _, flag := range effort.SampleInputs(t, 6, slices.Sorted(maps.Keys(values))) {
+		flags := slices.Sorted(maps.Keys(values))
+		if lock != "ttl" {
+			flags = effort.EveryNth(t, 20, flags, func(string) bool { return true })
+		}
+		for _, flag := range flags {
 			value := values[flag]
 			request := base + " --" + flag + " " + value
 			t.Run(request, func(t *testing.T) {

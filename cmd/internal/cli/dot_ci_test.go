@@ -18,6 +18,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // Graphviz draws everything that leaves as dot, without a word of complaint.
@@ -166,10 +167,10 @@ func numbers(text string) (all []float64) {
 }
 
 func TestEveryViewFitsAPage(t *testing.T) {
-	for _, name := range coreModels {
+	for _, name := range effort.LargeRows(t, coreModels[:2], coreModels) {
 		for _, view := range cli.GraphViews {
 			got := clitest.Run(t, "graph", name, "--what", view, "--format", "dot")
-			if got.Exit != cli.ExitOK || regexp.MustCompile(`\b(size|dpi|ratio)=`).MatchString(got.Out) {
+			if got.Exit != cli.ExitOK || regexp.MustCompile(`[^\w-](size|dpi|ratio)=`).MatchString(got.Out) {
 				t.Fatalf("%s as %s is refused or scaled: %s", name, view, got.Err)
 			}
 			picture, err := cli.RunGraphviz(t.Context(), strings.NewReader(got.Out), "png")

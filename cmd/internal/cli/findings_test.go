@@ -205,7 +205,9 @@ func TestOnlyNeededFaultsAreAllItTakes(t *testing.T) {
 		requireTexts(t, waits, clitest.Run(t, "check", clitest.WriteModel(t, strings.Replace(model, "WAITS", waits, 1))).Out, want)
 	}
 
-	effort.SkipBelow(t, effort.Extended)
+	if !effort.Includes(t, effort.Exhaustive) {
+		return
+	}
 	const redlock = "check redlock --ttl 8s --job-time 3s --brief "
 	requireTexts(t, "UNSAFE", clitest.Run(t, strings.Fields(redlock+"--pause 20s --clock-jump 1ms")...).Out, "All it takes is a client pause, although")
 	requireTexts(t, "SAFE", clitest.Run(t, strings.Fields(redlock+"--clock-jump 2s")...).Out, "a client pause of 4.6s can overwrite data")

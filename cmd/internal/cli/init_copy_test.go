@@ -52,12 +52,12 @@ func TestInitCopiesTheLibrary(t *testing.T) {
 func TestCopiesKeepTheirCaveats(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	checks := []string{
-		"etcd-recheck", "redlock-extend", "zkqueue-fencing", "redisson-fenced --faults delay", "redisson-fenced --faults crash",
-		"etcd-recheck --hits anyone --faults crash", "etcd-fencing --hits waiters --faults crash", "patroni --pause 1s", "k8s-lease-fencing",
+		"redlock-extend", "etcd-recheck --hits anyone --faults crash", "patroni --pause 1s", "k8s-lease-fencing",
 		"ttl-in-store --faults pause", "rwlock --faults crash",
 	}
 	checks = effort.FewerRows(t, []string{"redlock-extend"}, checks)
 	if effort.Includes(t, effort.Exhaustive) {
+		checks = append(checks, "etcd-recheck", "zkqueue-fencing", "redisson-fenced --faults delay", "redisson-fenced --faults crash", "etcd-fencing --hits waiters --faults crash")
 		checks = append(checks, "chubby-sequencer --lock-delay hold", "chubby-sequencer --lock-delay hold --pause 1s")
 		for _, name := range slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) }) {
 			checks = append(checks, name, name+" --pause 1s", name+" --fencing")

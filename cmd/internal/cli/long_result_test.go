@@ -43,7 +43,7 @@ func statementsOf(brief string) (all []string) {
 
 func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 	requests := []string{"ttl-fencing --faults clock-jump", "ttl --fencing", "ttl --clients 1", "redis --ttl 10s --pause 2s", "redis --faults restart"}
-	for seed := range effort.Size(3, 8, 80) {
+	for seed := range effort.Size(3, 8, 12, 80) {
 		if args, ok := strings.CutPrefix(drawRequest(t, uint64(3000+seed)), "check "); ok {
 			requests = append(requests, args)
 		}

@@ -39,7 +39,7 @@ func TestPeakMemoryFollowsTheLimit(t *testing.T) {
 	}
 }
 
-// TestPeakMemoryOfSuites: checks at once share one limit. 200 checks, of which every
+// TestPeakMemoryOfSuites: checks at once share one limit. Many checks, of which every
 // fifth takes more than all of it, print the same bytes whether one is made at a
 // time or eight are, and stay below the limit with what is beyond it for a check,
 // and room for their results and runs, which are all there at the end.
@@ -48,7 +48,8 @@ func TestPeakMemoryOfSuites(t *testing.T) {
 	const limit, beyond, results = 16, 64, 32 // MiB
 	var b strings.Builder
 	b.WriteString("version: 1\ndefaults: {protocol: lease, symmetry: off, ranks: off}\nchecks:\n")
-	for i := range 200 {
+	checks := effort.Size(25, 25, 25, 200)
+	for i := range checks {
 		if i%5 == 0 {
 			fmt.Fprintf(&b, "- {name: large %d, params: {clients: 3, rounds: 3}, limits: {states: %d}, expect: safe}\n", i, 300000+i)
 			continue
@@ -69,8 +70,8 @@ func TestPeakMemoryOfSuites(t *testing.T) {
 		if first == "" {
 			first = text
 		}
-		if text != first || strings.Count(text, `"verdict": "safe"`) < 40 {
-			t.Errorf("%s workers: other bytes, or not those of 200 checks", workers)
+		if text != first || strings.Count(text, `"verdict": "safe"`) < checks/5 {
+			t.Errorf("%s workers: other bytes, or not those of %d checks", workers, checks)
 		}
 	}
 }

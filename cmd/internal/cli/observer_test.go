@@ -102,14 +102,15 @@ func TestRecordingOfAReleasedTextbookModelReplays(t *testing.T) {
 // One more flag in the observer can add half as many states again to every user's search.
 func TestObserverAddsFewStates(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	for file, released := range map[string]string{
-		clitest.StarterFiles[0]:         samples + "my-lock.murphi",
-		clitest.HeartbeatFile:           samples + "my-heartbeat.murphi",
-		clitest.TextbookFile("ttl"):     releasedTextbook(t, "ttl"),
-		clitest.TextbookFile("redlock"): releasedTextbook(t, "redlock"),
-		clitest.TextbookFile("zkqueue"): releasedTextbook(t, "zkqueue"),
-	} {
-		withoutLeaving := editedFile(t, file, [2]string{"& !waits_or_works(c)", "& false"})
+	releasedCopies := map[string]string{
+		clitest.StarterFiles[0]: samples + "my-lock.murphi",
+		clitest.HeartbeatFile:   samples + "my-heartbeat.murphi",
+	}
+	for _, name := range effort.LargeRows(t, []string{"ttl", "redlock"}, []string{"ttl", "redlock", "zkqueue"}) {
+		releasedCopies[clitest.TextbookFile(name)] = releasedTextbook(t, name)
+	}
+	for file, released := range releasedCopies {
+		withoutLeaving := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
 		now := clitest.Check(t, withoutLeaving, "--faults", "pause,crash", "--property", "all").States
 		before := clitest.Check(t, released, "--faults", "pause,crash", "--property", "all").States
 		if now == 0 || now > before+before/10 {

@@ -81,7 +81,7 @@ func wantOneAnswer(t *testing.T, r *report.Report) {
 
 func TestLibraryResultHasOneAnswer(t *testing.T) {
 	requests := []string{"redlock --fencing --nodes 3", "redis --ttl 60s", "redis --ttl 60s --faults failover"}
-	for seed := range effort.Size(3, 3, 30) {
+	for seed := range effort.Size(3, 3, 5, 30) {
 		if args, ok := strings.CutPrefix(drawRequest(t, uint64(1000+seed)), "check "); ok {
 			requests = append(requests, args)
 		}
@@ -190,8 +190,8 @@ func TestSafeTriesOneMoreClient(t *testing.T) {
 		{"check zkqueue --recheck no --faults crash --format json --json-version 2", cli.ExitOK, inJSON, ""},
 		{"check zkqueue --faults crash", cli.ExitOK, "", "one more client"},
 		{"check zkqueue --recheck no --faults crash --format json --json-version 1", cli.ExitOK, "", "extra_client"},
-		{"check zkqueue --recheck no --faults crash --format md", cli.ExitOK, "One more client can overwrite data", ""},
-		{"check zkqueue --recheck no --faults crash --format html", cli.ExitOK, "One more client can overwrite data", ""},
+		{"check zkqueue --recheck no --faults crash --format md", cli.ExitOK, "one more client can overwrite data (--clients 3)", ""},
+		{"check zkqueue --recheck no --faults crash --format html", cli.ExitOK, "one more client can overwrite data (--clients 3)", ""},
 		{"check ttl --clients 1 --faults pause", cli.ExitOK, "", "one more client"}, // nobody queues
 	}
 	for _, c := range effort.FirstRows(t, 3, cases, timingCase.outcome) {

@@ -15,11 +15,9 @@ func TestRenamingRulesChangesOnlyTheirNames(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	ruleName := regexp.MustCompile(`"([A-Z][a-z]\w*)"`)
 	defaultOfRole := regexp.MustCompile(`^"(Acquire|Ask|Expire|EndSession|Write|Apply|Refuse|Serve|Pause|Freeze|Resume|Thaw|Renew|SendKeepAlive)"$`)
-	for lock, flags := range map[string]string{
-		"ttl-watchdog": "--faults loss",
-		"etcd":         "--faults loss",
-		"zkqueue-herd": "--faults none --property no-herd",
-	} {
+	requests := []string{"ttl-watchdog --faults loss", "etcd --faults loss", "zkqueue-herd --faults none --property no-herd"}
+	for _, request := range effort.LargeRows(t, requests[:1], requests) {
+		lock, flags, _ := strings.Cut(request, " ")
 		file := filepath.Join(t.TempDir(), "mine.murphi")
 		clitest.Run(t, "init", "--model", file, "--from", lock)
 		check := append([]string{"check", file, "--brief"}, strings.Fields(flags)...)

@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,10 +29,8 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redis") {
-		if len(e.Options()) == 0 && e.Base == "" {
-			continue
-		}
+	products := slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return len(e.Options()) == 0 && e.Base == "" })
+	for _, e := range sampleEntries(t, 64, products, "redis") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, err := verify.Library(e.Name)

@@ -61,7 +61,7 @@ func TestEditsHaveTheSameResultsWithAPrivateObserver(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	starter := clitest.StarterFiles[0]
 	edits := readEdits(t, starter)
-	for _, e := range effort.FewerRows(t, edits[:1], edits) {
+	for _, e := range effort.FewerRows(t, edits[:1], effort.EveryNth(t, 24, edits, func(starterEdit) bool { return true })) {
 		t.Run(e.Name, func(t *testing.T) {
 			const flags = "--fencing --workload rmw --faults pause,delay --property no-lost-update"
 			edited := editedFile(t, starter, e.Replace...)

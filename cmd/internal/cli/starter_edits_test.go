@@ -24,6 +24,25 @@ type starterEdit struct {
 	Checks    []editCheck
 }
 
+// outcome tells apart the edits that a sample must have, by the kinds of result that they expect.
+func (e starterEdit) outcome() string {
+	var kinds []string
+	for _, c := range e.Checks {
+		switch {
+		case c.Error != "":
+			kinds = append(kinds, "error")
+		case c.Warns != "":
+			kinds = append(kinds, "warning")
+		case c.Limit != "":
+			kinds = append(kinds, "limit")
+		default:
+			kinds = append(kinds, c.Violates)
+		}
+	}
+	slices.Sort(kinds)
+	return strings.Join(slices.Compact(kinds), ",")
+}
+
 // editCheck is a run of `check`, or of `threshold` if it has a Limit.
 type editCheck struct {
 	Flags    string
@@ -105,7 +124,7 @@ func TestStarterEdits(t *testing.T) {
 		if len(edits) < 10 {
 			t.Errorf("%s has only %d edits with a reason and a check", file, len(edits))
 		}
-		for _, e := range effort.FewerRows(t, edits[:3], edits) {
+		for _, e := range effort.FewerRows(t, edits[:3], effort.EveryNth(t, 6, edits, starterEdit.outcome)) {
 			t.Run(filepath.Base(file)+"/"+e.Name, func(t *testing.T) {
 				edited := editedFile(t, file, e.Replace...)
 				for _, want := range e.Checks {

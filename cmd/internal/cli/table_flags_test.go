@@ -114,7 +114,7 @@ func drawTableFlags(seed uint64) (columns, flags []string) {
 func TestCheckAgreesWithACellGivenOnlyTheFlagsShown(t *testing.T) {
 	type request struct{ columns, flags []string }
 	requests := []request{{[]string{"mine.murphi"}, strings.Fields("--fencing --faults pause --baseline baseline.json --update-baseline")}}
-	for seed := range effort.Size(0, 1, 10, 60) {
+	for seed := range effort.Size(0, 1, 2, 60) {
 		columns, flags := drawTableFlags(uint64(seed))
 		requests = append(requests, request{columns, flags})
 	}

@@ -121,7 +121,7 @@ func drawTable(t *testing.T, seed uint64) drawnTable {
 
 func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 	tables := []drawnTable{{[]string{"ttl-fencing", "ttl"}, []string{"reap", "crash"}}}
-	for seed := range effort.Size(0, 2, 20) {
+	for seed := range effort.Size(0, 2, 2, 20) {
 		tables = append(tables, drawTable(t, uint64(seed)))
 	}
 

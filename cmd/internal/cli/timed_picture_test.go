@@ -67,6 +67,7 @@ func TestTimedPictureHasItsDurations(t *testing.T) {
 		{"graph k8s --outage 60s", []string{"a lease of 15s, renewed every 2s; an outage of 60s."}},
 		{"graph ttl", []string{"!Durations"}},
 	}
+	slow = effort.EveryNth(t, 2, slow, func(r row) bool { return r.want[0] == "!Durations" })
 	for _, r := range effort.FewerRows(t, quick, append(quick, slow...)) {
 		for _, format := range []string{"svg", "dot"} {
 			pictureSays(t, r.command+" --format "+format, r.want...)

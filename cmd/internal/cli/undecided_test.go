@@ -56,9 +56,11 @@ func TestTimedSearchHasOnlyTheUsersLimits(t *testing.T) {
 	const large = "check " + away + " --clients 3 --travel 10ms --workload rmw --property no-lost-update --quiet"
 	checkCases(t,
 		timingCase{large, cli.ExitUnsafe, "", ""},
-		timingCase{large + " --max-states 1000000", cli.ExitUnsafe, "", ""},
 		timingCase{large + " --max-states 30000", cli.ExitIncomplete, "", ""},
 	)
+	if effort.Includes(t, effort.Exhaustive) {
+		checkCases(t, timingCase{large + " --max-states 1000000", cli.ExitUnsafe, "", ""})
+	}
 }
 
 func TestDurationsThatCannotBeCheckedAreUndecided(t *testing.T) {

@@ -52,7 +52,7 @@ func TestLeavingRevealsAMissedWakeUpAndIsNoFault(t *testing.T) {
 // Each verdict must be that of the model without its rule Leave.
 func TestLeavingNeitherStarvesNorDeadlocks(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	faults := effort.Size([]string{"none"}, []string{"none", "crash=1"}, []string{"none", "crash=1", "crash", "pause=1"})
+	faults := effort.Size([]string{"none"}, []string{"none", "crash=1"}, []string{"none", "crash=1"}, []string{"none", "crash=1", "crash", "pause=1"})
 	for _, file := range clitest.StarterFiles {
 		stays := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
 		for _, question := range []string{"--fair --property starvation-freedom", "--deadlock stuck --property no-deadlock", "--property no-deadlock"} {
