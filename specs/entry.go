@@ -147,8 +147,7 @@ type Exemption struct {
 	// has the rest, as sentences.
 	Assumes string `yaml:"assumes"`
 	More    string `yaml:"more"`
-	// ActsAs names a kind of fault that this one can still cause: an election loses no
-	// write, but it can cut off the holder like a partition.
+	// ActsAs has no effect. It remains for compatibility.
 	ActsAs string `yaml:"acts-as"`
 	// Unless holds parameters with which the reason is false. It is needed only if
 	// no rule for the fault fires with them; otherwise the search shows it.

@@ -4,15 +4,27 @@
 // itself, so that a mistake of the compiler, the packed layout, the reduction
 // or the engine shows as a difference between the two.
 //
-// Read it in this order: this file is the search; rule.go says what an
-// instance of a rule is; value.go, run.go, expr.go and stmt.go are the
-// interpreter; ordinal.go and orbit.go reduce states; liveness.go and trace.go
-// are what comes after a search. replay.go runs a given sequence of steps and
-// tells it in words; every trace that lockcheck prints has gone through it.
-// follow.go runs a schedule as far as a model lets it, walk.go makes a run step
-// by step, and retrace.go finds one that was written down.
-// ticks.go checks in bounded time, and checktimes.go the times of a run;
-// timing.go says what clocks do.
+// The files that interpret a model come first. Read them in this order:
+//
+//   - this file is the search, and outcome.go its result;
+//   - rule.go says what an instance of a rule is;
+//   - value.go, run.go, expr.go and stmt.go are the interpreter;
+//   - ordinal.go and orbit.go reduce states;
+//   - liveness.go, trace.go and shortest.go are what comes after a search;
+//   - timing.go says what clocks do, and ticks.go, ticksearch.go and timedgraph.go check in bounded time;
+//   - graph.go, probe.go and observer.go let other packages look at states and steps.
+//
+// The other files work on traces, with that interpreter:
+//
+//   - replay.go runs a given sequence of steps, and tells it in words with printer.go. Every trace
+//     that lockcheck prints has gone through it;
+//   - walk.go and timedwalk.go make a run step by step, follow.go runs a schedule as far as a model
+//     lets it, and retrace.go finds a run that was written down;
+//   - deadlock.go, stuck.go and lasso.go judge how a run ends;
+//   - why.go, flows.go, blame.go and lowering.go explain a violation;
+//   - reorder.go and continue.go make a run easier to read;
+//   - checktimes.go checks the times of a run, timetable.go and spread.go choose them, and timers.go
+//     and tie.go find its timers.
 //
 // Ordinals are numbers of any size here. Two states that differ only by an
 // order-preserving renaming of them are the same state (see [machine.reduce]).

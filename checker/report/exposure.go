@@ -197,7 +197,7 @@ type FaultEffect struct {
 	Claim Claim
 	// Reason says why the lock is immune.
 	Reason string
-	// ActsAs is the kind of fault that this one can still cause, although the lock is immune.
+	// ActsAs is always empty. It remains for compatibility.
 	ActsAs string
 	// Trial says what was tried. It is set if the fault spares the most severe property.
 	Trial *Trial

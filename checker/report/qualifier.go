@@ -4,7 +4,7 @@ package report
 // value stands for an unqualified verdict.
 type Qualifier struct {
 	Mark   Mark
-	ActsAs string // for [NotApplicable], a kind of fault that the checked ones can still cause
+	ActsAs string // always empty; it remains for compatibility
 	Why    string // a clause: "pause never fired"
 }
 

@@ -18,7 +18,6 @@ const mostSteps = 600
 // player plays a script.
 type player struct {
 	Script
-	model      *murphi.Model
 	settings   murphi.Settings
 	walk       *naive.TimedWalk
 	clients    []string // A first
@@ -56,7 +55,7 @@ func newPlayer(m *murphi.Model, settings murphi.Settings, ranks bool, s Script) 
 		return nil, err
 	}
 	p := &player{
-		Script: s, model: m, settings: settings, walk: walk, had: map[string]bool{}, since: map[string]*big.Rat{},
+		Script: s, settings: settings, walk: walk, had: map[string]bool{}, since: map[string]*big.Rat{},
 		settled: new(big.Rat), stopAt: -1, chance: -1, taken: map[string]bool{},
 		writes: slices.ContainsFunc(m.Rules, func(r *syntax.Rule) bool { return r.HasRole("write") }),
 	}

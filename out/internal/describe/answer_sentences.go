@@ -183,13 +183,7 @@ func safeScope(r *report.Report) string {
 // immuneScope is [safeScope] for faults that do not apply to the lock. An outage or a dead holder
 // does affect it, so the requirements come first.
 func immuneScope(r *report.Report) string {
-	requirements := separateChecks(r, nil)
-	switch {
-	case r.Qualifier.ActsAs != "" && requirements != "":
-		return checkedScope(r) + ", " + unlessItActs(r)
-	case r.Qualifier.ActsAs != "":
-		return unlessItActs(r)
-	case requirements != "":
+	if requirements := separateChecks(r, nil); requirements != "" {
 		return "for " + requirements + "; " + phrase.And(faultNames(r)) + " cannot affect this lock"
 	}
 	return "because these faults cannot affect this lock"
@@ -201,11 +195,6 @@ func faultNames(r *report.Report) (names []string) {
 		names = append(names, faultOf(r, fault.Kind).Name)
 	}
 	return names
-}
-
-// unlessItActs names the fault that one which does not apply can still cause.
-func unlessItActs(r *report.Report) string {
-	return "unless the fault also causes " + faultOf(r, r.Qualifier.ActsAs).Name + ", which it can"
 }
 
 // narrowedQuestion opens the answer of a SAFE whose request leaves lost data unchecked, or returns "".

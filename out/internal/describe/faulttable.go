@@ -248,16 +248,11 @@ func readingNote(e *report.Exposure) string {
 	return ""
 }
 
-// immunityNotes lists the faults that cannot affect the lock. One that can still cause another
-// kind of fault is not harmless, so it gets a note with its reason instead.
+// immunityNotes lists the faults that cannot affect the lock.
 func immunityNotes(r *report.Report) (facts Facts) {
 	var harmless []string
 	for _, fault := range report.WithOutcome(r.Exposure.Faults, report.Immune) {
-		if fault.ActsAs == "" {
-			harmless = append(harmless, faultOf(r, fault.Kind).Name)
-		} else {
-			facts = facts.With("Note", fault.Reason)
-		}
+		harmless = append(harmless, faultOf(r, fault.Kind).Name)
 	}
 
 	if harmless == nil {

@@ -1,7 +1,6 @@
 package caveat
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,7 +26,6 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	someFired := len(unfired) < len(c.Settings.Faults)
 
 	var exemptions []string
-	actsAs := ""
 	for _, kind := range slices.Concat(unfired, c.Immune) {
 		if !c.Entry.Exempt(kind, c.Settings.Params) {
 			untested = append(untested, kind)
@@ -44,7 +42,6 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 				r.OtherConditions = append(r.OtherConditions, condition)
 			}
 		}
-		actsAs = cmp.Or(actsAs, exemption.ActsAs)
 	}
 
 	why := strings.Join(untested, ", ") + " never fired"
@@ -54,7 +51,7 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	case untested != nil:
 		r.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}
 	case exemptions != nil && !someFired:
-		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(exemptions), "; ")}
+		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, Why: strings.Join(slices.Compact(exemptions), "; ")}
 	}
 
 	// A check that lists one of these faults cannot meet an expectation.

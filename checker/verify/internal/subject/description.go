@@ -66,11 +66,6 @@ func Inherited(m *syntax.Model, original specs.Entry) specs.Entry {
 			facts.NoToken = false
 		}
 	}
-
-	for kind, exemption := range facts.NotApplicable {
-		exemption.ActsAs = original.NotApplicable[kind].ActsAs
-		facts.NotApplicable[kind] = exemption
-	}
 	return facts
 }
 
