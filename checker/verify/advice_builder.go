@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -15,7 +16,6 @@ import (
 	"lockcheck/checker/verify/internal/advice/repair"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/subject"
-	"lockcheck/checker/verify/internal/subject/probe"
 )
 
 // The budget of all advice, in the unit of [probe.Work]. It is granted in stages, so that a large
@@ -36,72 +36,13 @@ type adviceBuilder struct {
 	details Details
 }
 
-// addAdvice spends one budget on the fix, the warnings, the limits, one more client and the list of
-// repairs, in that order.
-func (b adviceBuilder) addAdvice(ctx context.Context) error {
-	check, r := b.plan.subject(), b.report
-	r.Renewal = caveat.Renewal(check.Config)
-	if r.Result.Verdict == checker.Incomplete {
-		return nil
-	}
-	if err := addCause(ctx, check, r); err != nil {
-		return err
-	}
-
-	budgeted := probe.WithBudget(ctx, adviceWork+probe.Work(r.Result))
-	small, repairs, err := b.addExposureOfSmallest(budgeted, check, addExposure)
-	if err != nil {
-		return err
-	}
-	b.dropRepeatedRemark()
-	if err := b.addSecondFlaw(ctx, planOf(small), repairs); err != nil {
-		return err
-	}
-	b.addFollowUps()
-	if b.details.FixBesideSafe && repairs == nil && r.Exposure != nil {
-		// It has a budget of its own, so that the other advice is the same in every format.
-		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {
-			return err
-		}
-	}
-
-	if err := b.addEnough(ctx, small); err != nil {
-		return err
-	}
-
-	probe.Grant(budgeted, limitWork)
-	figuresCtx := budgeted
-	if b.decidesEverything() {
-		figuresCtx = ctx
-	}
-	err = cmp.Or(
-		b.plan.AddMargin(figuresCtx, r),
-		b.addTimedAdvice(figuresCtx, small),
-		limits.AddWorkLimit(budgeted, check, r),
-		limits.AddSingleLimit(budgeted, small, r),
-		b.addExtraClient(budgeted, check),
-	)
-	b.plan.suggestCommand(r.Single)
-	if err != nil || b.details.Brief || repairs == nil {
-		return err
-	}
-
-	probe.Grant(budgeted, listWork)
-	if err := repairs.AddRemedies(budgeted, check, r); err != nil {
-		return err
-	}
-	return b.addTimedRemedies(budgeted)
-}
-
-// addExtraClient warns of a harm that one more client causes in a SAFE check. If the request includes
-// that client, such a harm is the verdict instead.
-func (b adviceBuilder) addExtraClient(ctx context.Context, check subject.Check) (err error) {
-	r := b.report
-	if r.Result.Verdict != checker.Safe || r.Exposure == nil || answersAnyClients(r.Result) {
-		return nil
-	}
-	r.Exposure.ExtraClient, err = exposure.WithExtraClient(ctx, check)
-	return err
+// Details selects the parts of a report that only some formats show.
+type Details struct {
+	Repairs  bool // and all other advice: what other faults do, and the limits for the work and for a single fault
+	Brief    bool // of that advice, only what a brief result shows
+	Branches bool // the steps that the counterexample could have taken instead
+	// FixBesideSafe adds to that advice a fix for the faults that a SAFE left out. Only JSON version 2 shows it.
+	FixBesideSafe bool
 }
 
 // decidesEverything reports whether the request lets no search stop early after a violation, as for
@@ -154,20 +95,6 @@ func addExposure(ctx context.Context, check subject.Check, r *report.Report) (re
 	return repairs, err
 }
 
-// dropRepeatedRemark removes the catalogue's note from a SAFE whose warnings name the faults that it suggests.
-func (b adviceBuilder) dropRepeatedRemark() {
-	entry, r := b.plan.Target.entry(), b.report
-	if entry.RemarkSuggests == nil || r.Exposure == nil {
-		return
-	}
-	for _, kind := range entry.RemarkSuggests {
-		if !report.EffectOf(r.Exposure.Faults, kind).Claim.Violated {
-			return
-		}
-	}
-	r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return note == entry.Remark })
-}
-
 // adviceSize returns the check on which to search for the advice of a report, and the flags that set
 // it apart from the request.
 func adviceSize(ctx context.Context, check subject.Check, r *report.Report) (subject.Check, string) {
@@ -182,4 +109,81 @@ func adviceSize(ctx context.Context, check subject.Check, r *report.Report) (sub
 		return check, ""
 	}
 	return usual, phrase.Flags(size)
+}
+
+// noteAdviceSize says that the advice in e, which may be nil, was found with p's number of clients
+// although more were asked for. The command that verifies its fix gets the number that was asked, if a
+// proof supports the repaired lock.
+func (p *Plan) noteAdviceSize(e *report.Exposure, asked string) {
+	if e == nil || asked == "" {
+		return
+	}
+	flag := cmp.Or(p.Target.clientsFlag(), "clients")
+	if flags := strings.Fields(e.Size); !slices.Contains(flags, "--"+flag) && p.clients() > 0 {
+		e.Size = strings.Join(slices.Insert(flags, 0, "--"+flag, strconv.Itoa(p.clients())), " ")
+	}
+
+	switch {
+	case e.Fix == nil:
+	case p.supportsProofWith(e.Fix.Params):
+		full := *p
+		full.meaning.Typed.Params = subject.Merged(p.meaning.Typed.Params, map[string]string{flag: asked})
+		e.Fix.FullSizeCommand = repair.Command(full.subject(), e.Fix)
+	case p.clients() == 1: // a fix must work among rivals
+		e.Fix.FullSizeCommand = ""
+	}
+}
+
+// suggestCommand gives the limit for a single fault, which may be nil, the command that checks
+// one such fault. For a request with --max-pause 20s, that has --pause 20s instead.
+func (p *Plan) suggestCommand(limit *report.FaultLimit) {
+	if limit == nil || limit.Undecided || limit.Command != "" {
+		return
+	}
+
+	params := subject.Merged(p.Request.Params, nil)
+	params[limit.Fault] = cmp.Or(params[limit.Flag], limit.FirstUnsafe, limit.LastSafe)
+	delete(params, limit.Flag)
+	limit.Command = p.commandFor(Request{
+		Variant:    p.Request.Variant,
+		Params:     params,
+		Properties: p.Request.Properties,
+		Invariants: p.Request.Invariants,
+	})
+}
+
+// extend runs an analysis that adds to a report, within the request's timeout. It skips a report
+// that shows another plan's model, such as that of a missed --outage.
+func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
+	if p.PlanOf(r) != p || p.Target.resized { // margins and repairs are about safety
+		return nil
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return add(ctx, p.subject(), r)
+}
+
+// AddMargin sets r.Margin to the longest pause or delay that a timed plan
+// tolerates. If the work budget runs out, the margin holds the bounds found so
+// far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
+// INCOMPLETE result, and does not call every length safe if the model may miss a violation.
+func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
+	if r.Result.PlainTypes != nil { // no length can be shown to be safe
+		return nil
+	}
+	err := p.extend(ctx, r, limits.AddMargin)
+	if r.Margin == nil {
+		return err
+	}
+
+	foundNoLimit := r.Margin.FirstUnsafe == ""
+	if foundNoLimit && r.CaveatList.HidesRuns() {
+		r.Margin = nil
+		return err
+	}
+	r.Renewal = caveat.Renewal(p.config()) // the margin's sentence names the lease
+	if r.Result.Verdict == checker.Unsafe && r.HasSafeLimit() {
+		caveat.AddConditionsOfSafePart(p.config(), r, r.Margin.Fault)
+	}
+	return err
 }

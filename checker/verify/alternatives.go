@@ -6,7 +6,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/verdict/proof"
@@ -19,7 +18,7 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 	if !endedAtResourceLimit(res) || p.Request.Prove {
 		return nil
 	}
-	req := p.asked
+	req := p.meaning.Typed
 	req.Limits = Limits{}
 	alternatives := &report.Alternatives{Smaller: p.smallerCommand(req)}
 
@@ -47,7 +46,7 @@ func endedAtResourceLimit(res *checker.Result) bool {
 // smallerCommand returns the arguments of the first valid check that is smaller than req, or "".
 func (p *Plan) smallerCommand(req Request) string {
 	for _, smaller := range p.smallerRequests(req) {
-		if _, err := p.Target.Plan(smaller); err == nil {
+		if _, err := p.Target.planAgain(smaller, nil); err == nil {
 			return p.commandFor(smaller)
 		}
 	}
@@ -61,7 +60,7 @@ func (p *Plan) proofCommand(req Request) string {
 	arguments := p.commandFor(req)
 
 	req.Prove = true
-	plan, err := p.Target.Plan(req)
+	plan, err := p.Target.planAgain(req, nil)
 	if err != nil || proof.Obstacle(plan.subject()) != "" {
 		return ""
 	}
@@ -85,31 +84,6 @@ func (p *Plan) smallerRequests(req Request) (all []Request) {
 	if len(p.Settings.Faults) > 1 && !flagAddsFault {
 		req.Faults = p.singleFaults()[0]
 		all = append(all, req)
-	}
-	return all
-}
-
-// exceedsDefault reports whether a parameter is a number above the model's default, as --clients 4
-// is. Lowering it makes the search smaller.
-func (p *Plan) exceedsDefault(flag string) bool {
-	value, valueErr := strconv.Atoi(p.Settings.Params[flag])
-	standard, standardErr := strconv.Atoi(p.config().Defaults[flag])
-	return valueErr == nil && standardErr == nil && value > standard
-}
-
-// singleFaults returns each of the plan's faults, or nil if it has only one. A pause comes first,
-// because every deployment has those.
-func (p *Plan) singleFaults() (all []string) {
-	if len(p.Settings.Faults) < 2 {
-		return nil
-	}
-	byProminence := func(a, b murphi.FaultBudget) int { return words.CompareProminence(a.Kind, b.Kind) }
-	for _, f := range slices.SortedStableFunc(slices.Values(p.Settings.Faults), byProminence) {
-		if f.Kind == "pause" {
-			all = slices.Insert(all, 0, f.String())
-		} else {
-			all = append(all, f.String())
-		}
 	}
 	return all
 }

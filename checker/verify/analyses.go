@@ -9,11 +9,9 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/advice/exposure"
-	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/caveat/pacing"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/probe"
-	"lockcheck/checker/verify/internal/subject/relevance"
 )
 
 // ReadingJob finds out whether a job that reads and then writes can lose an update after a long
@@ -92,25 +90,17 @@ func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.Property
 	return example, err
 }
 
-// UnusedFlags returns the parameters and durations that provably cannot affect
-// the check, whether or not the request sets them. A duration counts as used if
-// a timed check would use it.
-func (p *Plan) UnusedFlags() []string { return relevance.UnusedFlags(p.config()) }
-
-// IgnoredSettings returns, without a search, the caveats on requested settings that have no effect.
-func (p *Plan) IgnoredSettings() report.CaveatList { return caveat.Ignored(p.config()) }
-
-// FlagWarnings returns a message for each requested parameter, duration and
-// fault that has no effect, with the flags that would give it one. A parameter
-// that is set to its default gets no warning.
-func (p *Plan) FlagWarnings() []string { return relevance.FlagWarnings(p.config()) }
-
-// SharedFlagWarnings is [Plan.FlagWarnings] for one or more plans of the same request. A flag
-// that affects any of them gets no warning.
-func SharedFlagWarnings(first *Plan, others ...*Plan) []string {
-	var configs []*subject.Config
-	for _, other := range others {
-		configs = append(configs, other.config())
-	}
-	return relevance.FlagWarnings(first.config(), configs...)
+// LossWithThirdClient runs the short search with which a gate looks for lost data that needs three
+// clients. It returns the report of that loss, or nil if it finds none. It searches only if the plan has
+// two clients by default, and its lock has a queue or is the user's own.
+//
+// If a timed plan has such a loss without its durations, the search goes on to the request's limits. If
+// one of those, a signal or a lack of memory ends it, the report is that of the plan, with an INCOMPLETE result.
+func (p *Plan) LossWithThirdClient(ctx context.Context) (*report.Report, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return exposure.LossWithThirdClient(ctx, p.subject())
 }
+
+// TriesThirdClient reports whether [Plan.LossWithThirdClient] has anything to search.
+func (p *Plan) TriesThirdClient() bool { return exposure.TriesThirdClient(p.subject()) }

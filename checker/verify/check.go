@@ -2,8 +2,15 @@ package verify
 
 import (
 	"context"
+	"errors"
+	"fmt"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/checker/timed"
+	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/verdict"
 )
 
@@ -28,7 +35,7 @@ func (p *Plan) Search(ctx context.Context) (*report.Report, error) {
 // check validates the request, which a front end may have changed, and applies its timeout. It turns to
 // plain tokens if the model breaks the rules of an ordinal type.
 func (p *Plan) check(ctx context.Context, s verdict.Settings, extent verdict.Extent) (*report.Report, error) {
-	if err := validate(&p.Request); err != nil {
+	if err := resolve.Validate(&p.Request); err != nil {
 		return nil, err
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
@@ -58,4 +65,55 @@ func (p *Plan) decideAndDescribe(ctx context.Context, s verdict.Settings, extent
 		r.AllShortest, r.Next = s.AllShortest, int(s.Next)
 	}
 	return r, nil
+}
+
+// checkRequirements is [Plan.Check] for a request with Outage or MaxFailover. It checks safety
+// first, and then the requirements.
+func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
+	confirmed, err := availability.Confirm(ctx, p.subject())
+	if err != nil {
+		return nil, request.Invalid("max-failover", p.Request.MaxFailover, fmt.Errorf("--max-failover: %w", err))
+	}
+
+	safety := *p
+	resolve.DropRequirements(&safety.Request)
+	if p.meaning.Implied { // without faults, some covers cannot be reached
+		safety.Request.Strict = false
+	}
+	r, err := safety.Check(ctx)
+	switch {
+	case p.meaning.Implied && errors.Is(err, timed.ErrRange):
+		// The durations are too far apart for a check that nobody asked for, which is no error of the user's.
+		r = safety.Report()
+		r.Result = &checker.Result{Verdict: checker.Incomplete}
+	case err != nil:
+		return nil, err
+	}
+
+	return availability.Check(ctx, p.subject(), r, confirmed)
+}
+
+// CheckOn is [Plan.Check] with the search distributed over a cluster, whose
+// storage takes the place of the run directory and belongs to this plan alone.
+func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, error) {
+	if p.Request.Timed {
+		return nil, &RequestError{Flag: "timing", Err: errors.New("a timed search cannot be distributed")}
+	}
+	if p.Request.Prove {
+		return nil, &RequestError{Flag: "prove", Err: errors.New("a proof cannot be distributed")}
+	}
+	if err := p.RequireExactClients("a distributed search"); err != nil {
+		return nil, err
+	}
+	if err := resolve.RefuseRequirements(&p.Request, "a distributed search"); err != nil {
+		return nil, err
+	}
+
+	s := verdict.Settings{Limits: p.Request.Limits, Cluster: c}
+	s.RunDir, s.Resume = "", false
+	r, err := p.check(ctx, s, verdict.WorstHarm)
+	if err == nil && r.Alternatives != nil {
+		r.Alternatives.RunDir = false // the cluster has its own checkpoints
+	}
+	return r, err
 }

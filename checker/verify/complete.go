@@ -3,24 +3,17 @@ package verify
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/exposure"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/advice/repair"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/probe"
 )
-
-// Details selects the parts of a report that only some formats show.
-type Details struct {
-	Repairs  bool // and all other advice: what other faults do, and the limits for the work and for a single fault
-	Brief    bool // of that advice, only what a brief result shows
-	Branches bool // the steps that the counterexample could have taken instead
-	// FixBesideSafe adds to that advice a fix for the faults that a SAFE left out. Only JSON version 2 shows it.
-	FixBesideSafe bool
-}
 
 // Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
 // the selected details and, after an untimed UNSAFE for which durations were
@@ -62,42 +55,6 @@ func (p *Plan) AddCause(ctx context.Context, r *report.Report) error {
 	return p.extend(ctx, r, addCause)
 }
 
-// extend runs an analysis that adds to a report, within the request's timeout. It skips a report
-// that shows another plan's model, such as that of a missed --outage.
-func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
-	if p.PlanOf(r) != p || p.Target.resized { // margins and repairs are about safety
-		return nil
-	}
-	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
-	defer cancel()
-	return add(ctx, p.subject(), r)
-}
-
-// AddMargin sets r.Margin to the longest pause or delay that a timed plan
-// tolerates. If the work budget runs out, the margin holds the bounds found so
-// far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
-// INCOMPLETE result, and does not call every length safe if the model may miss a violation.
-func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
-	if r.Result.PlainTypes != nil { // no length can be shown to be safe
-		return nil
-	}
-	err := p.extend(ctx, r, limits.AddMargin)
-	if r.Margin == nil {
-		return err
-	}
-
-	foundNoLimit := r.Margin.FirstUnsafe == ""
-	if foundNoLimit && r.CaveatList.HidesRuns() {
-		r.Margin = nil
-		return err
-	}
-	r.Renewal = caveat.Renewal(p.config()) // the margin's sentence names the lease
-	if r.Result.Verdict == checker.Unsafe && r.HasSafeLimit() {
-		caveat.AddConditionsOfSafePart(p.config(), r, r.Margin.Fault)
-	}
-	return err
-}
-
 // AddRepairs checks again without faults, without each flag that may have caused
 // the violation, and with each repair that the model or the catalogue declares.
 // It sets r.Remedies and r.Counterfactual. The searches
@@ -117,4 +74,117 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 		}
 		return repairs.AddRemedies(ctx, check, r)
 	})
+}
+
+// addAdvice spends one budget on the fix, the warnings, the limits, one more client and the list of
+// repairs, in that order.
+func (b adviceBuilder) addAdvice(ctx context.Context) error {
+	check, r := b.plan.subject(), b.report
+	r.Renewal = caveat.Renewal(check.Config)
+	if r.Result.Verdict == checker.Incomplete {
+		return nil
+	}
+	if err := addCause(ctx, check, r); err != nil {
+		return err
+	}
+
+	budgeted := probe.WithBudget(ctx, adviceWork+probe.Work(r.Result))
+	small, repairs, err := b.addExposureOfSmallest(budgeted, check, addExposure)
+	if err != nil {
+		return err
+	}
+	b.dropRepeatedRemark()
+	if err := b.addSecondFlaw(ctx, planOf(small), repairs); err != nil {
+		return err
+	}
+	b.addFollowUps()
+	if b.details.FixBesideSafe && repairs == nil && r.Exposure != nil {
+		// It has a budget of its own, so that the other advice is the same in every format.
+		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {
+			return err
+		}
+	}
+
+	if err := b.addEnough(ctx, small); err != nil {
+		return err
+	}
+
+	probe.Grant(budgeted, limitWork)
+	figuresCtx := budgeted
+	if b.decidesEverything() {
+		figuresCtx = ctx
+	}
+	err = cmp.Or(
+		b.plan.AddMargin(figuresCtx, r),
+		b.addTimedAdvice(figuresCtx, small),
+		limits.AddWorkLimit(budgeted, check, r),
+		limits.AddSingleLimit(budgeted, small, r),
+		b.addExtraClient(budgeted, check),
+	)
+	b.plan.suggestCommand(r.Single)
+	if err != nil || b.details.Brief || repairs == nil {
+		return err
+	}
+
+	probe.Grant(budgeted, listWork)
+	if err := repairs.AddRemedies(budgeted, check, r); err != nil {
+		return err
+	}
+	return b.addTimedRemedies(budgeted)
+}
+
+// addExtraClient warns of a harm that one more client causes in a SAFE check. If the request includes
+// that client, such a harm is the verdict instead.
+func (b adviceBuilder) addExtraClient(ctx context.Context, check subject.Check) (err error) {
+	r := b.report
+	if r.Result.Verdict != checker.Safe || r.Exposure == nil || answersAnyClients(r.Result) {
+		return nil
+	}
+	r.Exposure.ExtraClient, err = exposure.WithExtraClient(ctx, check)
+	return err
+}
+
+// dropRepeatedRemark removes the catalogue's note from a SAFE whose warnings name the faults that it suggests.
+func (b adviceBuilder) dropRepeatedRemark() {
+	entry, r := b.plan.Target.entry(), b.report
+	if entry.RemarkSuggests == nil || r.Exposure == nil {
+		return
+	}
+	for _, kind := range entry.RemarkSuggests {
+		if !report.EffectOf(r.Exposure.Faults, kind).Claim.Violated {
+			return
+		}
+	}
+	r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return note == entry.Remark })
+}
+
+// completePlain is [Plan.Complete] for a result with plain tokens. A repair counts only if the model keeps
+// the rules of its ordinals with it.
+func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) error {
+	if d.Branches {
+		if err := p.AddBranches(r); err != nil {
+			return err
+		}
+	}
+	asked := p.Request.AnyClients
+	p = p.exactPlan(r.Result)
+	if !d.Repairs || p.Target.resized {
+		return nil
+	}
+
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	plain := p.searcher(r.Result)
+	if err := addCause(ctx, plain.subject(), r); err != nil {
+		return err
+	}
+
+	if p.Target.loaded.Plain == nil {
+		if _, err := addExposure(probe.WithBudget(ctx, adviceWork), p.subject(), r); err != nil {
+			return err
+		}
+		p.noteAdviceSize(r.Exposure, asked)
+		adviceBuilder{p, r, d}.addFollowUps()
+	}
+	return adviceBuilder{plain, r, d}.addSecondFlaw(ctx, p, repair.New(p.subject(), r.Violation(), repair.Quick))
 }

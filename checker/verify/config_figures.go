@@ -27,7 +27,7 @@ func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(c
 	req.Limits, req.Progress = p.Request.Limits, p.Request.Progress
 	req = alternatives.withOmissions(req, scope)
 
-	first, err := p.Target.Plan(req)
+	first, err := p.Target.planAgain(req, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func forWeakest[T any](p *Plan, analyse func(*Plan) (*T, error), holdsFor func(c
 		if alternative.Instead != nil {
 			otherRequest = alternatives.adopt(req, alternative)
 		}
-		otherPlan, err := p.Target.Plan(otherRequest)
+		otherPlan, err := p.Target.planAgain(otherRequest, nil)
 		if err != nil { // the product rejects those values
 			return nil, alternatives.blame(alternative.Reason)
 		}

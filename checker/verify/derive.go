@@ -2,36 +2,14 @@ package verify
 
 import (
 	"cmp"
-	"context"
-	"errors"
-	"math/big"
+	"maps"
 	"slices"
-	"strconv"
-	"sync"
 
-	"lockcheck/checker"
-	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/timed"
+	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
-	"lockcheck/checker/verify/internal/verdict"
 	"lockcheck/model/murphi"
-	"lockcheck/specs"
 )
-
-// loopZones bounds each check of a loop, unless the request or the effort gives a size.
-// Only thousands of retries within a lease reach it.
-const loopZones = 5_000
-
-var loopTargets sync.Map // file name to *Target, so that each is parsed once
-
-// loopTarget returns the model of a client's renewal or retry loop in a file of [specs.Loops].
-func loopTarget(file string) *Target {
-	loop := FromFS(specs.Loops(), file)
-	loop.isLoop = true
-	t, _ := loopTargets.LoadOrStore(file, loop)
-	return t.(*Target)
-}
 
 // with returns a plan for p's target, with the request changed. All derived checks are
 // made here.
@@ -71,11 +49,15 @@ func (p *Plan) with(change subject.Change) (*Plan, error) {
 	sharesModel := change.Probe || !slices.ContainsFunc(derived.Settings.Faults, hasBudget)
 	derived.varies = triesFaults && sharesModel
 
-	if p.asked.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
-		derived.asked.MaxStates = p.asked.MaxStates
+	if p.meaning.Typed.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
+		derived.meaning.Typed.MaxStates = p.meaning.Typed.MaxStates
 	}
 	return derived, err
 }
+
+// loopZones bounds each check of a loop, unless the request or the effort gives a size.
+// Only thousands of retries within a lease reach it.
+const loopZones = 5_000
 
 // loopPlan returns the timed check of the loop that a change names, with p's limits.
 func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
@@ -88,7 +70,7 @@ func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
 		Progress:   p.Request.Progress,
 	}
 	req.MaxStates = cmp.Or(req.MaxStates, loopZones)
-	return loopTarget(change.Loop).Plan(req)
+	return loopTarget(change.Loop).planAgain(req, nil)
 }
 
 // changedRequest applies a change to a copy of p's request, and validates the result.
@@ -100,9 +82,9 @@ func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 	// Other values for the product's options must still meet --outage and --max-failover. Every
 	// other derived check is only about safety.
 	if change.Options == nil {
-		dropRequirements(&req)
+		resolve.DropRequirements(&req)
 	} else {
-		resolved, err := p.Target.Resolve(Request{Params: change.Options, LoopOptions: req.LoopOptions})
+		resolved, err := p.Target.Read(Request{Params: change.Options, LoopOptions: req.LoopOptions})
 		if err != nil {
 			return req, err
 		}
@@ -124,13 +106,13 @@ func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 		p.overrideParams(&req, change.Params)
 	}
 	req.Params = subject.Merged(req.Params, change.Durations)
-	if change.OnlyHarms && p.used == nil { // otherwise some of them shape the untimed model
+	if change.OnlyHarms && p.meaning.Used == nil { // otherwise some of them shape the untimed model
 		for _, duration := range p.Settings.Durations {
 			delete(req.Params, duration.Flag)
 		}
 	}
 
-	err := validate(&req)
+	err := resolve.Validate(&req)
 	return req, err
 }
 
@@ -157,14 +139,6 @@ func (p *Plan) overrideParams(req *Request, params map[string]string) {
 	req.Variant = ""
 }
 
-// withEntryParams returns a copy of a library target whose entry has other parameters. A request
-// alone could not change those that the entry fixes, such as the guard of ttl-fencing.
-func (t *Target) withEntryParams(params map[string]string) *Target {
-	entry := *t.Entry
-	entry.Params = subject.Merged(entry.Params, params)
-	return &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: &entry}
-}
-
 // withSettings returns a copy of p with other settings, and with the parameters that request them.
 // It shares p's model and compiled system.
 func (p *Plan) withSettings(settings murphi.Settings, params map[string]string) *Plan {
@@ -172,262 +146,37 @@ func (p *Plan) withSettings(settings murphi.Settings, params map[string]string) 
 	changed.graph = nil // it is not safe for concurrent use
 	changed.Settings = settings
 	changed.Request.Params = params
-	changed.asked.Params = params
+	changed.meaning.Typed.Params = params
 	return &changed
 }
 
-// config describes the plan to the packages that analyse it.
-func (p *Plan) config() *subject.Config {
-	target := p.Target
-	config := &subject.Config{
-		Name:    target.Name,
-		Fsys:    target.Fsys,
-		File:    target.File,
-		Library: target.Entry != nil,
-		Entry:   target.entry(),
-		PartsOf: target.partsOf,
-		Cache:   cmp.Or(p.answers, &target.answers),
-
-		Model:      p.Model,
-		Settings:   p.Settings,
-		Defaults:   p.defaults,
-		Properties: p.Properties,
-		Immune:     p.inapplicable,
-		Deadlock:   p.Deadlock,
-		Ranks:      p.Ranks,
-
-		Asked:    p.Request,
-		Variant:  p.variantParams(),
-		Used:     p.used,
-		Implied:  p.implied,
-		Progress: p.showProgress(),
+// Retime returns a plan whose request sets these durations, by flag, instead of
+// those that p's sets. It is usually much cheaper than [Target.Plan], because it
+// shares p's model and, if p is compiled, its system.
+func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
+	req := p.current()
+	req.Params = maps.Clone(req.Params)
+	for _, d := range p.Settings.Durations {
+		delete(req.Params, d.Flag)
 	}
-	if p.Warnings != nil {
-		config.Warnings = p.Warnings.Diagnostics
-	}
-	return config
+	req.Params = subject.Merged(req.Params, durations)
+	return p.replan(req, sameFaults)
 }
 
-// subject returns the plan as a check that the analyses can vary and search without importing verify.
-func (p *Plan) subject() subject.Check { return subject.Check{Config: p.config(), Runner: runner{p}} }
-
-// runner implements [subject.Runner].
-type runner struct{ *Plan }
-
-// planOf is the inverse of [Plan.subject].
-func planOf(c subject.Check) *Plan { return c.Runner.(runner).Plan }
-
-// With derives a check. It converts a [ModelError], whose type the analyses cannot import.
-func (r runner) With(change subject.Change) (subject.Check, error) {
-	derived, err := r.with(change)
-	if invalid, ok := errors.AsType[*ModelError](err); ok {
-		return subject.Check{}, subject.InvalidModel(err, invalid.Diagnostics)
-	}
-	if err != nil {
-		return subject.Check{}, err
-	}
-	return derived.subject(), nil
+// SwitchFaults returns a plan for p's request with other Faults. It is usually much
+// cheaper than [Target.Plan], because it shares most of p's model.
+func (p *Plan) SwitchFaults(list string) (*Plan, error) {
+	req := p.current()
+	req.Faults = list
+	return p.replan(req, anyFaults)
 }
 
-// WithDurations returns the check with other durations, by flag. They also go into its request, so
-// that its printed command has them.
-func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error) {
-	settings, err := r.Settings.WithDurations(r.Model, values)
-	params := subject.Merged(r.Request.Params, nil)
-	for _, duration := range settings.Durations {
-		if values[duration.Flag] != nil {
-			params[duration.Flag] = duration.Text
+// replan plans another request for p's target, and reuses p's model if it fits.
+func (p *Plan) replan(req Request, match faultMatch) (*Plan, error) {
+	return planFrom(p.Target.planAgain, req, func(resolved *Plan) *Plan {
+		if resolved.fits(p, match) {
+			return p
 		}
-	}
-	changed := r.withSettings(settings, params)
-	changed.label = cmp.Or(changed.label, "other durations") // or its progress would pass for that of the verdict
-	return changed.subject(), err
-}
-
-// Search decides the properties for an analysis. Unless that needs traces of the plan's own
-// model, an untimed result is also held to the request's durations.
-func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
-	s := verdict.Settings{Limits: r.limitsFor(effort), NoTraces: effort.NoTraces, Sliced: effort.Sliced, Until: effort.Until}
-	run := r.search(s).Run
-	if effort.ForgetStalls {
-		run = r.search(s).proveOrRun
-	}
-	res, err := run(ctx)
-	if seeksHarm := r.advisory || r.probe; seeksHarm {
-		if plain := r.plainAfter(err); plain != nil {
-			return plain.search(s).Run(ctx)
-		}
-	}
-	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
-	if err != nil || needsOwnTraces || res.PlainTypes != nil {
-		return res, err
-	}
-	return r.decideWithDurations(ctx, res, s, effort)
-}
-
-// limitsFor returns the limits of a search for an analysis. An effort with a number of states
-// replaces the user's limits, other than those on the machine's resources.
-func (r runner) limitsFor(effort subject.Effort) Limits {
-	limits := r.Request.Limits
-	if effort.States > 0 {
-		limits = Limits{MaxStates: effort.States, Workers: limits.Workers, Memory: limits.Memory, InMemory: limits.InMemory}
-	}
-	limits.First = effort.First
-	limits.Quick = effort.Quick
-	limits.Selected = false
-	limits.Headline = limits.Headline || effort.Headline
-	limits.RunDir, limits.Resume = "", false // the checkpoint belongs to the verdict's search
-	return limits
-}
-
-// decideWithDurations holds the result of a search for advice to the durations, as a check would.
-// Otherwise advice could print a command as SAFE that is UNSAFE when the user runs it.
-func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s verdict.Settings, effort subject.Effort) (*checker.Result, error) {
-	check := r.forVerdict()
-	if r.skipsDefaults() {
-		check.Durations = report.NotNeeded
-	}
-	hold := verdict.HoldToDurations
-	if effort.States > 0 {
-		hold = verdict.HoldAdviceToDurations
-	}
-	evidence, err := hold(ctx, check, own, s)
-	if err != nil {
-		return nil, err
-	}
-
-	res, _ := report.Decide(evidence)
-	if !s.NoTraces {
-		return res, nil
-	}
-	res.Rules = own.Rules // callers number them by the plan's model
-	for _, finding := range evidence.Further {
-		res.Zones = max(res.Zones, finding.Result.Zones) // they count against the budget
-	}
-	return res, nil
-}
-
-// skipsDefaults reports whether this search for a warning omits the timed check with a model's
-// default durations; see [subject.Change.OnlyHarms].
-func (r runner) skipsDefaults() bool { return r.onlyHarms && r.durationNeed() == report.BestEffort }
-
-// Key is the cache key of the check's answer. It keeps one that skips the durations apart from one that does not.
-func (r runner) Key() string { return r.Plan.Key() + strconv.FormatBool(r.skipsDefaults()) }
-
-// Graph returns a state graph for timed checks that differ only in durations. It hands over that of
-// the plan's last search, if there is one, because the margin needs most of those states again.
-func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
-	if r.Target.plainTypes != nil { // its checks would call durations safe
-		return nil, r.Target.tokenError
-	}
-	req := &r.Request
-	options := r.search(within(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers})).options()
-	options.Progress = progress
-	options.Strict = false
-	if r.graph == nil {
-		return r.newGraph(options)
-	}
-
-	graph := r.graph
-	r.graph = nil
-	graph.Reconfigure(options)
-	return graph, nil
-}
-
-// Report describes the check with a result, or only its request if res is nil.
-func (r runner) Report(res *checker.Result) *report.Report {
-	if res != nil {
-		return r.searcher(res).reportOf(context.Background(), res)
-	}
-	about := r.Plan.Report()
-	about.Command = r.command()
-	return about
-}
-
-// Command returns the arguments of a command about the same lock and requirements: of "check" to
-// confirm recommended settings, or of "threshold" to show their figures.
-func (r runner) Command(purpose subject.Purpose) string {
-	req := r.asked
-	req.Limits = Limits{}
-
-	switch purpose {
-	case subject.Requirements:
-		// The recommendation assumed no other faults, so check must not add its default ones.
-		namesFaults := req.Faults != "" || subject.SingleFaults(&req) != nil
-		impliesNoFaults := req.HasRequirements() && len(req.Properties) == 0 && len(req.Invariants) == 0
-		if !namesFaults && !impliesNoFaults {
-			req.Faults = "none"
-		}
-		req.Timed = req.Faults != "" // otherwise --pause, --delay or a requirement implies it
-
-	case subject.Figures:
-		if !req.Timed { // threshold is timed, so these would mean something else
-			req.Faults = ""
-			req.Properties, req.Invariants = nil, nil
-			req.Fair = false
-			req.Deadlock = nil
-		}
-		req.Timed = false // threshold needs no flag for it
-	}
-	return r.commandFor(req)
-}
-
-// CommandWith returns the arguments of the check that verifies a repair or a claim: the user's
-// request with further parameters, and with other properties if any are given.
-func (r runner) CommandWith(params map[string]string, properties ...string) string {
-	req := r.asked
-	req.Limits = Limits{} // advice has limits of its own
-	req.AnyClients = ""
-	if properties != nil {
-		r.selectOnly(&req, properties)
-	}
-
-	// A repair is about safety. Without the requirements, the check that they implied needs its flags.
-	dropRequirements(&req)
-	if r.implied {
-		selectImpliedCheck(&req)
-	}
-
-	r.overrideParams(&req, params)
-	if params[r.Target.FlagOf("guard")] != "" {
-		req.NoFencing = false
-	}
-
-	// --pause sets --max-pause, and a command may not have both. The same goes for the other sizes.
-	for _, fault := range request.SizedFaults(&req) {
-		if *fault.Size == "" {
-			continue
-		}
-		given := *fault.Size
-		for _, flag := range subject.SizeFlags(r.Model, fault.Kind) {
-			if size := req.Params[flag]; size != "" && size != given {
-				*fault.Size = size
-			}
-			delete(req.Params, flag)
-		}
-	}
-	return r.commandFor(req)
-}
-
-// selectOnly narrows a request to some of the plan's properties. One that --invariant has added has
-// no name without that flag, and comes first with it.
-func (p *Plan) selectOnly(req *Request, properties []string) {
-	req.Properties, req.Invariants = nil, nil
-	for _, name := range properties {
-		if i := slices.Index(p.addedInvariants(), name); i >= 0 {
-			req.Invariants = append(req.Invariants, p.Request.Invariants[i])
-		} else {
-			req.Properties = append(req.Properties, name)
-		}
-	}
-}
-
-// Skips reports whether the check would omit a property if it had these faults instead of its own.
-func (r runner) Skips(property string, faults []murphi.FaultBudget) bool {
-	trial := r.withSettings(r.Settings, r.Request.Params)
-	trial.Settings.Faults = faults
-	if err := trial.selectProperties(); err != nil {
-		return false
-	}
-	return slices.ContainsFunc(trial.skipped, func(s report.Skipped) bool { return s.Name == property })
+		return nil
+	})
 }

@@ -1,76 +1,57 @@
 package verify
 
 import (
-	"io"
-	"maps"
+	"errors"
 	"slices"
-	"strings"
 
-	"lockcheck/checker/verify/internal/subject"
-	"lockcheck/model/murphi"
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi/syntax"
 )
 
-// ModelError holds the syntax and type errors, or the warnings, of a model.
-type ModelError struct {
-	Diagnostics murphi.Diagnostics
-	Sources     []*murphi.Source // the files that the diagnostics refer to
+// A BrokenTokensError says that a model breaks the rules of an ordinal type, and that no counterexample
+// was found with plain tokens either. It wraps the [*ModelError] or [*checker.SpecError] that says where.
+type BrokenTokensError struct{ Err error }
+
+func (e *BrokenTokensError) Error() string { return e.Err.Error() }
+
+func (e *BrokenTokensError) Unwrap() error { return e.Err }
+
+// An unfinishedError is a [*BrokenTokensError] whose search with plain tokens has ended at a limit.
+type unfinishedError struct {
+	error
+	limit *checker.Limit
 }
 
-// Error returns one line for each diagnostic.
-func (e *ModelError) Error() string {
-	var lines []string
-	for _, d := range e.Diagnostics {
-		lines = append(lines, d.String())
+func (e *unfinishedError) Error() string { return e.error.Error() + "; " + UnfinishedSearch(e) }
+
+func (e *unfinishedError) Unwrap() error { return e.error }
+
+// UnfinishedSearch names the limit because of which a [*BrokenTokensError] has no counterexample, or returns "".
+func UnfinishedSearch(err error) string {
+	unfinished, ok := errors.AsType[*unfinishedError](err)
+	if !ok {
+		return ""
 	}
-	return strings.Join(lines, "\n")
+	return "the search for a counterexample ended early: " + report.LimitText(unfinished.limit)
 }
 
-// Render writes the diagnostics with source excerpts and hints.
-func (e *ModelError) Render(w io.Writer) error { return e.Diagnostics.Render(w, e.Sources) }
-
-// RequestError is a request that is invalid for its target.
-type RequestError struct {
-	// Flag names the offending setting: "faults", "property", "variant",
-	// "timing", a parameter of the model and so on. It is empty if no single
-	// setting is at fault.
-	Flag  string
-	Value string // of that setting, if known
-	Err   error
+// A tokenFault says where a model breaks the rules of an ordinal type.
+type tokenFault struct {
+	place   string // such as "lock.murphi:12", or ""
+	counter string // that this line lowers, or ""
 }
 
-func (e *RequestError) Error() string { return e.Err.Error() }
-func (e *RequestError) Unwrap() error { return e.Err }
-
-// blame attributes err to the first setting whose removal fixes the request or,
-// failing that, changes the error.
-func (t *Target) blame(req Request, err error) *RequestError {
-	type suspect struct {
-		flag, value string
-		remove      Option
+// tokenFaultOf locates an error in a model.
+func tokenFaultOf(err error) (fault tokenFault) {
+	var at syntax.Pos
+	if spec, ok := errors.AsType[*checker.SpecError](err); ok {
+		at = spec.Place()
+		fault.counter = spec.Failure.Counter
+	} else if invalid, ok := errors.AsType[*ModelError](err); ok {
+		first := slices.IndexFunc(invalid.Diagnostics, func(d syntax.Diagnostic) bool { return d.Severity == syntax.Error })
+		at = invalid.Diagnostics[first].Span.Start
 	}
-	suspects := []suspect{
-		{"variant", req.Variant, func(r *Request) { r.Variant = "" }},
-		{"faults", req.Faults, func(r *Request) { r.Faults = "" }},
-		{"timing", "bounded", func(r *Request) { r.Timed = false }},
-	}
-	for _, flag := range slices.Sorted(maps.Keys(req.Params)) {
-		suspects = append(suspects, suspect{flag, req.Params[flag], func(r *Request) { delete(r.Params, flag) }})
-	}
-	blamed := &RequestError{Err: err}
-	for _, s := range suspects[:min(len(suspects), maxSuspects)] {
-		without := req
-		without.Params = maps.Clone(req.Params)
-		s.remove(&without)
-		_, other := t.newPlan(without, subject.Change{})
-		if other == nil {
-			return &RequestError{s.flag, s.value, err}
-		}
-		if blamed.Flag == "" && other.Error() != err.Error() {
-			blamed.Flag, blamed.Value = s.flag, s.value
-		}
-	}
-	return blamed
+	fault.place = report.Place{File: at.File, Line: at.Line}.String()
+	return fault
 }
-
-// maxSuspects bounds the work of blame, which configures the model for each.
-const maxSuspects = 50

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/verify/internal/advice/exposure"
 	"lockcheck/checker/verify/internal/advice/repair"
 	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/verdict"
 )
@@ -25,7 +26,7 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	if err := p.RequireExactClients("explain"); err != nil {
 		return nil, err
 	}
-	if err := refuseRequirements(&p.Request, "explain"); err != nil {
+	if err := resolve.RefuseRequirements(&p.Request, "explain"); err != nil {
 		return nil, err
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)

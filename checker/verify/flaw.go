@@ -15,6 +15,7 @@ import (
 	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/advice/exposure"
 	"lockcheck/checker/verify/internal/advice/repair"
+	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/checker/verify/internal/verdict"
@@ -82,7 +83,7 @@ func (b adviceBuilder) sizeThatStaysUnsafe(ctx context.Context, fix *report.Fix)
 // requestedClients returns the number of clients that the user asked about.
 func (b adviceBuilder) requestedClients() int {
 	if res := b.report.Result; answersAnyClients(res) {
-		return mostClients(&Request{AnyClients: res.Proof.Asked})
+		return resolve.MostClients(&Request{AnyClients: res.Proof.Asked})
 	}
 	return b.plan.clients()
 }

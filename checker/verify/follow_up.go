@@ -6,6 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
 )
 
@@ -13,7 +14,7 @@ import (
 func (b adviceBuilder) addFollowUps() {
 	p, r := b.plan, b.report
 	common := *p // with the settings that explain and threshold take
-	req := &common.asked
+	req := &common.meaning.Typed
 	if req.Fair { // the named properties may need fairness
 		req.Properties = nil
 	}
@@ -23,9 +24,9 @@ func (b adviceBuilder) addFollowUps() {
 	r.ThresholdCommand = runner{&common}.Command(subject.Figures)
 
 	req.Limits = Limits{}
-	dropRequirements(req)
-	if p.implied {
-		selectImpliedCheck(req)
+	resolve.DropRequirements(req)
+	if p.meaning.Implied {
+		resolve.SelectImpliedCheck(req)
 	}
 	if kinds := undecidedKinds(r); kinds != nil { // explain tries only the faults that it is given
 		req.Faults = strings.Join(kinds, ",")

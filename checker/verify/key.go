@@ -10,7 +10,7 @@ import (
 
 // command repeats the request as the user made it. What has changed in p.Request since is
 // the front end's doing, or follows from the request.
-func (p *Plan) command() string { return p.commandFor(p.asked) }
+func (p *Plan) command() string { return p.commandFor(p.meaning.Typed) }
 
 // commandFor returns the command-line arguments that apply req to the plan's target.
 func (p *Plan) commandFor(req Request) string {
@@ -24,7 +24,7 @@ func (p *Plan) Key() string {
 
 	// Further searches use the durations even if the plan's own search does not.
 	if p.Request.HasRequirements() || p.givesDurations() {
-		key += fmt.Sprintf(" %q %q %t", p.Target.Name, p.config().Values(), p.implied)
+		key += fmt.Sprintf(" %q %q %t", p.Target.Name, p.config().Values(), p.meaning.Implied)
 	}
 	for _, source := range p.Model.Sources { // results name the files
 		key += fmt.Sprintf(" %q", source.Name)

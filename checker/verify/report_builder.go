@@ -2,16 +2,20 @@ package verify
 
 import (
 	"context"
+	"math/big"
 	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/caveat/pacing"
 	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/checker/verify/internal/verdict/proof"
+	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
@@ -162,9 +166,49 @@ func productWithOutageModel(own specs.Entry) string {
 	others, _ := specs.Entries() // an invalid catalogue has no product to name
 	for _, entry := range append([]specs.Entry{own}, others...) {
 		sameLock := entry.Spec == own.Spec && entry.Backend == own.Backend
-		if sameLock && availability.HasLoops(entry.Name) {
+		if sameLock && subject.HasLoops(entry.Name) {
 			return entry.Name
 		}
 	}
 	return ""
+}
+
+// jumpIsHarmless reports whether a SAFE has no clock jump only because that is too small. A model takes
+// the step only once the jump would end a lease, so such a check has tested it. A larger jump tells
+// that from a rule that can never fire.
+func (b reportBuilder) jumpIsHarmless(ctx context.Context) bool {
+	res := b.report.Result
+	if res.Verdict != checker.Safe || !b.Asked.Timed {
+		return false
+	}
+	if !b.Enables(subject.ClockJump) || probe.Of(b.Model, res).Fired(subject.ClockJump) {
+		return false
+	}
+	flag := limits.SizeOf(b.Check, subject.ClockJump)
+	if flag == "" {
+		return false
+	}
+
+	beyondAnyLease := new(big.Rat)
+	for _, d := range b.Settings.Durations {
+		if d.Dimension == murphi.TimeSpan && d.Value != nil {
+			beyondAnyLease.Add(beyondAnyLease, d.Value)
+		}
+	}
+	larger, err := b.WithDurations(map[string]*big.Rat{flag: beyondAnyLease})
+	if err != nil {
+		return false
+	}
+	const zones = 1_000 // a jump can follow the first grant
+	found, err := larger.Search(ctx, subject.Effort{States: zones, NoTraces: true})
+	return err == nil && probe.Of(b.Model, found).Fired(subject.ClockJump)
+}
+
+// plainNote says why a result with plain tokens decides so little.
+func plainNote(res *checker.Result) string {
+	cause := res.PlainCause + " does not use " + phrase.And(res.PlainTypes) + " as a token that always rises."
+	if res.PlainCounter != "" {
+		cause = res.PlainCause + " lowers " + res.PlainCounter + ", which must always rise."
+	}
+	return cause + " lockcheck can then find a bug, but cannot rule out others."
 }

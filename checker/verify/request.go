@@ -1,17 +1,13 @@
 package verify
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
+	"time"
 
-	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/syntax"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/version"
 )
 
 type (
@@ -28,80 +24,122 @@ type (
 	Progress = request.Progress
 	// ConfigFile is a deployed file or source code with a product's options.
 	ConfigFile = request.ConfigFile
+	// RequestError is a request that is invalid for its target. Its Flag names the offending setting,
+	// if there is one, and its Err says why.
+	RequestError = request.RequestError
+	// ModelError holds the syntax and type errors, or the warnings, of a model, as Diagnostics.
+	// Its method Render writes them with source excerpts.
+	ModelError = request.ModelError
 )
 
-// validate rejects invalid limits and combinations, whatever the model.
-func validate(r *Request) error {
-	invalid := func(flag, message string) error { return &RequestError{Flag: flag, Err: errors.New(message)} }
-	switch {
-	case min(r.MaxStates, r.Workers, r.Memory, int64(r.Timeout)) < 0 || r.MaxDepth != nil && *r.MaxDepth < 0:
-		return invalid("", "a limit must not be negative")
-	case r.Next < 0 || r.Next > checker.MostNext:
-		return invalid("next", fmt.Sprintf("--next must be from 0 to %d", checker.MostNext))
-	case r.Timed && r.Deadlock != nil && *r.Deadlock != checker.DeadlockOff:
-		return invalid("deadlock", fmt.Sprintf("--deadlock %s: deadlock detection needs --timing any", r.Deadlock))
-	case r.Timed && (r.RunDir != "" || r.Resume):
-		return invalid("run-dir", "--run-dir and --resume are for --timing any: a timed search stays in memory")
-	case r.Timed && (r.AllShortest || r.Next > 0):
-		return invalid("all-shortest", "--all-shortest and --next are for --timing any: a timed trace has infinitely many timings")
-	case r.HasRequirements() && (r.Cover != "" || r.Prove || r.RunDir != "" || r.AllShortest || r.Next > 0):
-		return refuseRequirements(r, "--cover, --prove, --run-dir, --all-shortest or --next")
-	case r.Resume && r.RunDir == "":
-		return invalid("resume", "--resume needs --run-dir, the directory of the search")
+var (
+	// Version is the version of lockcheck.
+	Version = version.String()
+	// Tool identifies lockcheck in results.
+	Tool = "lockcheck " + Version
+)
+
+// An Option changes a request. For a field that has no option here, pass a
+// function literal, such as func(r *verify.Request) { r.MaxDepth = new(20) }.
+type Option func(*Request)
+
+// NewRequest returns the default request with the options applied in order.
+func NewRequest(options ...Option) Request {
+	var r Request
+	for _, apply := range options {
+		apply(&r)
 	}
-	return cmp.Or(validateProof(r), validateFair(r), validateAnyClients(r))
+	return r
 }
 
-// normalize respells the variant and parameter values as the model does.
-func normalize(r *Request, m *murphi.Model) {
-	var variants []string
-	for _, v := range m.Head.Variants {
-		variants = append(variants, v.Name)
-	}
-	r.Variant, r.Params = respell(r.Variant, variants), maps.Clone(r.Params)
-	for _, info := range murphi.Params(m) {
-		if value, ok := r.Params[info.Flag]; ok {
-			r.Params[info.Flag] = respell(strings.TrimSpace(value), info.Values)
-		}
-	}
+// Faults selects the faults: "none", "all", or a list such as "pause=1,crash".
+// A second Faults replaces the first.
+func Faults(list string) Option {
+	return func(r *Request) { r.Faults = list }
 }
 
-// normalizePresets respells the values in a model's own variants and repairs.
-func normalizePresets(m *murphi.Model) {
-	var presets [][]syntax.ParamValue
-	for _, repair := range m.Head.Repairs {
-		presets = append(presets, repair.Params)
-	}
-	for _, v := range m.Head.Variants {
-		presets = append(presets, v.Params)
-	}
-	for _, info := range murphi.Params(m) {
-		for _, preset := range presets {
-			for i, p := range preset {
-				if p.Flag == info.Flag {
-					preset[i].Value = respell(p.Value, info.Values)
-				}
-			}
-		}
-	}
+// Param sets a parameter or duration of the model, named by its flag. The value
+// is a string, a number, a bool or a [time.Duration].
+func Param(name string, value any) Option {
+	return func(r *Request) { r.Params = subject.Merged(r.Params, map[string]string{name: fmt.Sprint(value)}) }
 }
 
-// respell returns the known name that differs from name only in case and word
-// separators, or name itself.
-func respell(name string, known []string) string {
-	if slices.Contains(known, name) {
-		return name
-	}
-	folded := fold(name)
-	for _, k := range known {
-		if fold(k) == folded {
-			return k
-		}
-	}
-	return name
+// Properties checks the named properties instead of the default ones.
+func Properties(names ...string) Option {
+	return func(r *Request) { r.Properties = append(r.Properties, names...) }
 }
 
-// fold turns " TTL fencing" and "ttl_fencing" into "ttl-fencing".
-func fold(name string) string {
-	return strings.Join(strings.Fields(strings.ReplaceAll(strings.ToLower(name), "_", " ")), "-")
+// Invariant also checks that a Murphi expression holds in every state.
+func Invariant(expression string) Option {
+	return func(r *Request) { r.Invariants = append(r.Invariants, expression) }
+}
+
+// Timed checks with the model's durations instead of arbitrary timing.
+func Timed() Option {
+	return func(r *Request) { r.Timed = true }
+}
+
+// MaxStates stops the search after the level in which it exceeds n states.
+func MaxStates(n int64) Option {
+	return func(r *Request) { r.MaxStates = n }
+}
+
+// Timeout stops the search after d.
+func Timeout(d time.Duration) Option {
+	return func(r *Request) { r.Timeout = d }
+}
+
+// Pause checks with the model's durations and one pause of at most d per hold.
+func Pause(d time.Duration) Option {
+	return func(r *Request) { r.Pause = d.String() }
+}
+
+// Delay checks with the model's durations and one message delayed by at most d.
+func Delay(d time.Duration) Option {
+	return func(r *Request) { r.Delay = d.String() }
+}
+
+// ClockJump checks with the model's durations and one clock jump of at most d.
+func ClockJump(d time.Duration) Option {
+	return func(r *Request) { r.ClockJump = d.String() }
+}
+
+// Fencing makes storage check the protocol's fencing tokens.
+func Fencing() Option {
+	return func(r *Request) { r.Fencing = true }
+}
+
+// Outage requires that the holder keeps the lock through an outage of the store of length d.
+func Outage(d time.Duration) Option {
+	return func(r *Request) { r.Outage = d.String() }
+}
+
+// OutageKind selects what happens to calls during the [Outage]: one of [report.OutageKinds],
+// or "all". Without it they fail at once, or hang until the outage ends.
+func OutageKind(kind report.OutageKind) Option {
+	return func(r *Request) { r.OutageKind = string(kind) }
+}
+
+// MaxFailover requires that a waiting client takes over within d of the holder's death.
+func MaxFailover(d time.Duration) Option {
+	return func(r *Request) { r.MaxFailover = d.String() }
+}
+
+// Fair also decides starvation freedom, or the model's own leads-to properties,
+// under weak fairness. For a Go model, every weakly fair run must then reach each
+// goal of Recoverable, so that a livelock is UNSAFE.
+func Fair() Option {
+	return func(r *Request) { r.Fair = true }
+}
+
+// Prove decides the safety properties for any number of clients, as "lockcheck
+// prove" does. SAFE is a proof, and UNSAFE has a concrete counterexample.
+func Prove() Option {
+	return func(r *Request) { r.Prove = true }
+}
+
+// Config reads the product's options from a deployed file or source code. The path may be
+// FILE#PATH, which selects a subtree, document, profile or job.
+func Config(path string) Option {
+	return func(r *Request) { r.Config = path }
 }

@@ -1,23 +1,16 @@
 package verify
 
 import (
-	"cmp"
-	"errors"
-	"fmt"
 	"io/fs"
-	"os"
-	"path/filepath"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing/fstest"
 
-	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify/internal/config/options"
+	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject"
-	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
-	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )
 
@@ -33,80 +26,48 @@ type Target struct {
 	// Argument names the target on a command line, if Name does not.
 	Argument string
 
-	once      sync.Once
-	parsed    *murphi.Model
-	warnings  murphi.Diagnostics // from parsing
-	checksum  string
-	released  map[string]bool // see releasedSources
-	partsOf   string          // the release that supplies the library's parts; empty for today's
-	described specs.Entry     // of a user's model; see entry
-	resized   bool            // see sizedFor; no command can name such a model
-	isLoop    bool            // it is one of the library's models of a client's loop, which have no entry
-	err       error
-	answers   sync.Map // see package probe
+	once    sync.Once
+	loaded  source.Lock
+	resized bool     // see sizedFor; no command can name such a model
+	isLoop  bool     // it is one of the library's models of a client's loop, which have no entry
+	answers sync.Map // see package probe
 
 	allowsBrokenTokens atomic.Bool
-	plainTypes         []string   // the ordinal types that are plain ranges in its plans, sorted
-	tokenError         error      // the reason for those
+	tokenError         error      // the reason for loaded.Plain
 	tokenFault         tokenFault // its place
 }
 
-// Open is the first stage of a check. It returns the library protocol or product of that name, or
-// else the model in that file.
-func Open(name string) (*Target, error) {
-	isPath := strings.ContainsAny(name, "./"+string(filepath.Separator))
-	if !isPath {
-		if _, ok := specs.Find(name); ok {
-			return Library(name)
-		}
-	}
-	info, err := os.Stat(name)
-	if err != nil || info.IsDir() {
-		t, unknown := Library(name)
-		if unknown == nil {
-			return t, nil
-		}
-		if _, linkErr := os.Readlink(name); linkErr == nil && errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", phrase.Quote(name))
-		}
-		if errors.Is(err, fs.ErrNotExist) && !looksLikeFile(name) {
-			if _, err := os.Stat(name + ".murphi"); err == nil {
-				return nil, fmt.Errorf("unknown protocol %q; did you mean the file %s?", name, phrase.Quote(name+".murphi"))
-			}
-			return nil, unknown
-		}
-	}
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("cannot read %s: %w", phrase.Quote(name), errors.Unwrap(err))
-	case info.IsDir():
-		return nil, fmt.Errorf("%s is a directory; name a Murphi file in it, or read a lock's settings with `lockcheck check PRODUCT --config FILE`", phrase.Quote(name))
-	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is not a regular file", phrase.Quote(name))
-	}
-	if _, err := textfile.ReadFile(name, murphi.MaxSource); err != nil {
-		return nil, err
-	}
-	// Keep a relative path whole, so that messages name the file as the user did.
-	if clean := filepath.ToSlash(filepath.Clean(name)); fs.ValidPath(clean) && !filepath.IsAbs(name) {
-		return &Target{Name: name, Fsys: os.DirFS("."), File: clean}, nil
-	}
-	dir, file := filepath.Split(name)
-	return &Target{Name: name, Fsys: os.DirFS(dir), File: file, Dir: dir}, nil
-}
-
-// Library returns the library protocol or product of that name, ignoring case.
-// It never reads a file.
-func Library(name string) (*Target, error) {
-	if e, ok := specs.Find(fold(name)); ok {
-		return &Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: &e}, nil
-	}
-	protocols, err := specs.All()
+// targetAt returns the target of an origin that package source has found, or the error of that.
+func targetAt(o source.Origin, err error) (*Target, error) {
 	if err != nil {
 		return nil, err
 	}
-	return nil, unknownName(name, protocols)
+	return &Target{Name: o.Name, Fsys: o.Fsys, File: o.File, Dir: o.Dir, Entry: o.Entry}, nil
 }
+
+func (t *Target) origin() source.Origin {
+	return source.Origin{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument}
+}
+
+// lock returns the loaded model, under the names that the target has now. A front end may change
+// those after loading.
+func (t *Target) lock() *source.Lock {
+	t.Peek()
+	l := t.loaded
+	l.Origin = t.origin()
+	return &l
+}
+
+// entry returns the description of the target's lock; see [source.Lock.Facts].
+func (t *Target) entry() specs.Entry { return t.lock().Facts() }
+
+// Open is the first stage of a check. It returns the library protocol or product of that name, or
+// else the model in that file.
+func Open(name string) (*Target, error) { return targetAt(source.Find(name)) }
+
+// Library returns the library protocol or product of that name, ignoring case.
+// It never reads a file.
+func Library(name string) (*Target, error) { return targetAt(source.InLibrary(name)) }
 
 // FromFS returns the model in a file of fsys, such as an [embed.FS].
 func FromFS(fsys fs.FS, file string) *Target {
@@ -122,41 +83,20 @@ func FromText(name, text string) *Target {
 // Peek returns the model as parsed, for listing its parameters and faults. The
 // caller must not modify it. It is incomplete if [Target.Err] is not nil.
 func (t *Target) Peek() *murphi.Model {
-	t.once.Do(func() {
-		m, diags, release := t.load()
-		t.partsOf = release
-		t.parsed, t.warnings, t.checksum, t.released = m, diags, checksum(m), releasedSources(m)
-		if diags.HasErrors() {
-			t.err = t.modelError(m, diags)
-		} else if t.Entry == nil {
-			t.described, t.err = t.describeUsersModel(m)
-			relevance.MarkStandingSkew(m) // the library has none
-		}
-	})
-	return t.parsed
-}
-
-// withModel returns a copy of a loaded target that has the given model, and no cached answers.
-func (t *Target) withModel(m *murphi.Model) *Target {
-	copied := &Target{
-		Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument,
-		warnings: t.warnings, checksum: t.checksum, released: t.released, partsOf: t.partsOf, described: t.described,
-		resized: t.resized, plainTypes: t.plainTypes, tokenError: t.tokenError, tokenFault: t.tokenFault,
-	}
-	copied.once.Do(func() { copied.parsed = m })
-	return copied
+	t.once.Do(func() { t.loaded = source.Load(t.origin()) })
+	return t.loaded.Model
 }
 
 // Err returns a [*ModelError] if the model cannot be read or parsed.
 func (t *Target) Err() error {
 	t.Peek()
-	return t.err
+	return t.loaded.Err
 }
 
 // Checksum returns the SHA-256 of the model's files, as reports record it.
 func (t *Target) Checksum() string {
 	t.Peek()
-	return t.checksum
+	return t.loaded.Checksum
 }
 
 // Paths returns the user's files that the model was read from, including the parts
@@ -175,12 +115,7 @@ func (t *Target) Paths() (paths []string) {
 
 // Default returns the default of a duration as it would be typed: "30s", or
 // "ttl/3" if it follows another duration.
-func (t *Target) Default(d murphi.DurationInfo) string {
-	if t.Entry != nil && t.Entry.Durations[d.Flag] != "" {
-		return t.Entry.Durations[d.Flag]
-	}
-	return phrase.FlagNames(d.Ann.Default.String())
-}
+func (t *Target) Default(d murphi.DurationInfo) string { return t.origin().Default(d) }
 
 // FaultKinds returns the kinds of fault that a check of the target can speak for:
 // those that it models, then those that cannot affect the real lock.
@@ -195,59 +130,49 @@ func (t *Target) FaultKindsWith(params map[string]string) []string {
 // of the one that is named after the role. It returns "" if there is none.
 func (t *Target) FlagOf(role string) (flag string) { return subject.FlagOf(t.Peek(), role) }
 
-// parse is a variable so that a test can count its calls.
-var parse = func(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
-	return parseWith(specs.Files(), fsys, file)
-}
-
-func parseWith(library, fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
-	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: library})
-	if !diags.HasErrors() {
-		annotateReleasedFiles(m)
-		addLastingRoles(m)
-		adaptHandovers(m)
-		normalizePresets(m)
-	}
-	return m, diags
-}
-
-type loaded = func() (*murphi.Model, murphi.Diagnostics)
-
-var librarySpecs sync.Map // file name to loaded
-
-// loadShared parses a model. The entries of one library spec share the result.
-func loadShared(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
-	if fsys != specs.Files() {
-		return parse(fsys, file)
-	}
-	spec, _ := librarySpecs.LoadOrStore(file, sync.OnceValues(func() (*murphi.Model, murphi.Diagnostics) { return parse(fsys, file) }))
-	return spec.(loaded)()
-}
-
 // Exempts reports whether the catalogue or the model says that a kind of fault cannot affect the lock.
 func (t *Target) Exempts(kind string) bool { return t.entry().NotApplicable[kind].Reason != "" }
 
-// modelError names the user's files in diags by paths that the user can open.
-func (t *Target) modelError(m *murphi.Model, diags murphi.Diagnostics) *ModelError {
-	path := func(name string) string {
-		if _, err := fs.Stat(t.Fsys, name); err != nil && name != t.File {
-			return name // a library part or an added invariant
-		}
-		return t.Dir + name
+// Option looks up a product's option or a duration, in camel, snake or kebab case. It
+// returns the flag of the duration that it sets, if any.
+func (t *Target) Option(name string) (flag string, found bool) {
+	o, found := options.Of(t.Peek(), t.entry()).Find(name)
+	return o.Flag, found
+}
+
+// TimedByDefault reports whether the model has `--! timed-by-default`, so that a check uses its
+// durations unless the request says otherwise.
+func (t *Target) TimedByDefault() bool { return t.Err() == nil && t.Peek().Head.TimedByDefault }
+
+// IgnoresOwnTimers reports whether a request leaves out the timers of a user's model. Its
+// safety may rest on them, whereas the library's models say in their guards what time ensures.
+func (t *Target) IgnoresOwnTimers(req *Request) bool {
+	if t.Entry != nil || req.Prove || req.Fair {
+		return false
 	}
-	e := &ModelError{}
-	for _, d := range diags {
-		if d.Code == syntax.NotModel && d.Span.Start.File == t.File {
-			d.Hint = "to read a product's settings from it, name the product and add --config " + phrase.Shell(cmp.Or(t.Argument, t.Name))
-			if strings.HasSuffix(t.File, ".go") {
-				d.Hint = "a Go model is checked by `go test`, see docs/reference/go-api.md; " + d.Hint
-			}
-		}
-		d.Span.Start.File = path(d.Span.Start.File)
-		e.Diagnostics = append(e.Diagnostics, d)
+	if req.Timed || t.defaultsToTimed(req) {
+		return false
 	}
-	for _, s := range m.Sources {
-		e.Sources = append(e.Sources, &murphi.Source{Name: path(s.Name), Text: s.Text})
+
+	hasTimer := false
+	syntax.InspectRules(t.Peek().Items, nil, func(rule *syntax.Rule, _ []*syntax.Quantifier) {
+		hasTimer = hasTimer || rule.Ann.Delay != nil
+	})
+	return hasTimer
+}
+
+// defaultsToTimed reports whether the model's declaration makes req a timed check. A proof and a
+// check of fairness are never timed.
+func (t *Target) defaultsToTimed(req *Request) bool {
+	return t.TimedByDefault() && !req.Untimed && !req.Prove && !req.Fair
+}
+
+// applyDefaultTiming sets Timed if --pause, --delay or the model implies it.
+func (t *Target) applyDefaultTiming(req *Request) {
+	if subject.SingleFaults(req) != nil || t.defaultsToTimed(req) {
+		req.Timed = true
 	}
-	return e
+	if !t.TimedByDefault() { // untimed is then the default, which commands do not print
+		req.Untimed = false
+	}
 }

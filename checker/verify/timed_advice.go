@@ -1,7 +1,12 @@
 package verify
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -134,4 +139,52 @@ func (b adviceBuilder) addTimedRemedies(ctx context.Context) error {
 	timed, _ := p.timedAfter(r, len(r.Bounded.Config.Faults) == 0) // it has succeeded before, for r.Bounded
 	repairs := repair.New(timed.subject(), r.Bounded.Violation(), repair.Quick)
 	return repairs.AddRemedies(ctx, timed.subject(), r.Bounded)
+}
+
+// unaskedZones limits a timed check that the user did not ask for.
+const unaskedZones = 100_000
+
+// timedAfter returns the timed check that goes with an untimed counterexample, or nil. It has the
+// user's durations, or else the defaults of a user's model, whose timers may rule that run out.
+// In the second case, needsNoFault drops the faults, because a result with one would seem to blame it.
+func (p *Plan) timedAfter(r *report.Report, needsNoFault bool) (*Plan, error) {
+	timed, err := p.AsTimed()
+	if timed != nil || err != nil {
+		return timed, err
+	}
+	violation := r.Violation()
+	breaksInvariant := violation != nil && violation.Kind == "invariant"
+	if !breaksInvariant || !r.IgnoredTimers {
+		return nil, nil
+	}
+
+	req := p.Request
+	req.MaxStates = min(cmp.Or(req.MaxStates, unaskedZones), unaskedZones)
+	switch {
+	case needsNoFault:
+		req.Faults = "none"
+	case req.Faults == "": // the default faults repeat, and repeated pauses outlast any lease
+		req.Faults = p.faultsTakenBy(violation.Trace)
+	}
+	return p.timedPlan(req)
+}
+
+// faultsTakenBy returns the faults of a trace as --faults takes them: "delay=1,pause=2". A trace
+// without any gets one pause, if the model bounds its length, so that the result has a margin.
+func (p *Plan) faultsTakenBy(trace *checker.Trace) string {
+	counts := map[string]int{}
+	for _, step := range trace.Steps {
+		if step.Fault != "" {
+			counts[step.Fault]++
+		}
+	}
+	if len(counts) == 0 && subject.BoundFlag(p.Model, "pause") != "" {
+		counts["pause"] = 1
+	}
+
+	var faults []string
+	for _, kind := range slices.Sorted(maps.Keys(counts)) {
+		faults = append(faults, fmt.Sprintf("%s=%d", kind, counts[kind]))
+	}
+	return cmp.Or(strings.Join(faults, ","), "none")
 }

@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -11,6 +14,7 @@ import (
 	"lockcheck/checker/verify/internal/advice/exposure"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/advice/recommend"
+	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/probe"
 )
@@ -32,7 +36,7 @@ func (p *Plan) tolerances(ctx context.Context) (*report.Tolerances, error) {
 		return nil, err
 	}
 	if !p.Request.Timed {
-		return nil, &RequestError{"timing", "any", errors.New("tolerances need --timing bounded")}
+		return nil, request.Invalid("timing", "any", errors.New("tolerances need --timing bounded"))
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
@@ -129,7 +133,7 @@ func (p *Plan) threshold(ctx context.Context, r Range) (*report.Threshold, error
 	if err := p.RequireExactClients("threshold"); err != nil {
 		return nil, err
 	}
-	if err := refuseRequirements(&p.Request, "--vary"); err != nil {
+	if err := resolve.RefuseRequirements(&p.Request, "--vary"); err != nil {
 		return nil, err
 	}
 	p, err := p.varying(r.Flag)
@@ -142,7 +146,7 @@ func (p *Plan) threshold(ctx context.Context, r Range) (*report.Threshold, error
 	if t != nil {
 		p.suggestCommand(t.Single)
 	}
-	return t, asRequestError(err)
+	return t, err
 }
 
 // Grid is a pair of durations to vary.
@@ -168,7 +172,7 @@ func (p *Plan) mapGrid(ctx context.Context, g Grid) (*report.Map, error) {
 	if err := p.RequireExactClients("map"); err != nil {
 		return nil, err
 	}
-	if err := refuseRequirements(&p.Request, "a map"); err != nil {
+	if err := resolve.RefuseRequirements(&p.Request, "a map"); err != nil {
 		return nil, err
 	}
 	p, err := p.varying(g.X, g.Y)
@@ -177,32 +181,27 @@ func (p *Plan) mapGrid(ctx context.Context, g Grid) (*report.Map, error) {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	m, err := limits.Map(ctx, p.subject(), limits.Grid(g), engineLimits(p.Request.Limits).Workers)
-	return m, asRequestError(err)
+	return limits.Map(ctx, p.subject(), limits.Grid(g), engineLimits(p.Request.Limits).Workers)
 }
 
-// asRequestError gives an error about a range or a grid the type that callers of this package know.
-func asRequestError(err error) error {
-	if e, ok := errors.AsType[*limits.InputError](err); ok {
-		return (*RequestError)(e)
+// varying returns p with the features of some durations that a threshold or a map varies, so that
+// each value gets the verdict that a check of it would. A name may be followed by "=" and a range.
+func (p *Plan) varying(names ...string) (*Plan, error) {
+	req := p.current()
+	for _, name := range names {
+		name, _, _ = strings.Cut(name, "=")
+		d, exists := limits.DurationNamed(p.subject(), name)
+		if !exists || req.Literal || slices.Contains(p.Target.entry().Omit, d.Flag) {
+			continue
+		}
+		feature := d.Ann.Implies
+		if _, isOpen := resolve.OpenFeature(p.Target.lock(), &req, feature); isOpen {
+			req.Params = subject.Merged(req.Params, map[string]string{feature.Flag: feature.Value})
+			req.Origins = append(slices.Clip(req.Origins), fmt.Sprintf("varying --%s turns on --%s %s", d.Flag, feature.Flag, feature.Value))
+		}
 	}
-	return err
-}
-
-// suggestCommand gives the limit for a single fault, which may be nil, the command that checks
-// one such fault. For a request with --max-pause 20s, that has --pause 20s instead.
-func (p *Plan) suggestCommand(limit *report.FaultLimit) {
-	if limit == nil || limit.Undecided || limit.Command != "" {
-		return
+	if len(req.Params) == len(p.meaning.Typed.Params) {
+		return p, nil
 	}
-
-	params := subject.Merged(p.Request.Params, nil)
-	params[limit.Fault] = cmp.Or(params[limit.Flag], limit.FirstUnsafe, limit.LastSafe)
-	delete(params, limit.Flag)
-	limit.Command = p.commandFor(Request{
-		Variant:    p.Request.Variant,
-		Params:     params,
-		Properties: p.Request.Properties,
-		Invariants: p.Request.Invariants,
-	})
+	return p.replan(req, sameFaults)
 }

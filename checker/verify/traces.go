@@ -8,9 +8,10 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/advice/availability"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/caveat/pacing"
+	"lockcheck/checker/verify/internal/resolve"
 )
 
 // Simulate takes random walks through an untimed model. The verdict is UNSAFE or
@@ -19,11 +20,11 @@ import (
 func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.Report, error) {
 	switch {
 	case p.Request.HasRequirements():
-		return nil, refuseRequirements(&p.Request, "a simulation")
+		return nil, resolve.RefuseRequirements(&p.Request, "a simulation")
 	case p.Request.Timed:
-		return nil, &RequestError{"timing", "bounded", errors.New("simulate ignores clocks; omit --timing bounded, or use `lockcheck check`")}
+		return nil, request.Invalid("timing", "bounded", errors.New("simulate ignores clocks; omit --timing bounded, or use `lockcheck check`"))
 	case p.Symmetry:
-		return nil, &RequestError{"symmetry", "on", errors.New("a simulation needs --symmetry off")}
+		return nil, request.Invalid("symmetry", "on", errors.New("a simulation needs --symmetry off"))
 	}
 	if err := p.RequireExactClients("simulate"); err != nil {
 		return nil, err
@@ -39,21 +40,6 @@ func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.R
 	r := p.Report()
 	r.Result, r.Walks, r.Origin = res, walks, report.Simulated
 	return r, nil
-}
-
-// NewJudge returns a judge that evaluates the plan's properties on single
-// traces, such as recordings. It does not compile the model.
-func (p *Plan) NewJudge() *checker.Judge {
-	return checker.NewRunJudge(p.Properties, p.config().TraceOptions())
-}
-
-// MostSevere returns the one of a judge's rows that a check would report first.
-func (p *Plan) MostSevere(judge *checker.Judge, rows []int) int {
-	rank := func(row int) int {
-		name, _ := judge.Claim(row)
-		return position(p.Properties, name)
-	}
-	return slices.MinFunc(rows, func(a, b int) int { return rank(a) - rank(b) })
 }
 
 // TraceReport returns the report of a single trace. row is the judge's row of
@@ -87,11 +73,6 @@ func (p *Plan) LoopReport(property string, t *checker.Trace) (*report.Report, er
 	r.Origin, r.Result = report.Replayed, &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{violation}}
 	caveat.Apply(context.Background(), p.config(), r)
 	return r, nil
-}
-
-// Decides reports whether the plan's result includes a property.
-func (p *Plan) Decides(property string) bool {
-	return !p.implied && p.NewJudge().Row(property) >= 0 || p.fairness.claim(property) != nil || availability.Decides(&p.Request, property)
 }
 
 // Restore rebuilds a stored result whose traces hold only their rule instances,

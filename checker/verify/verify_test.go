@@ -12,6 +12,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/specs"
 )
@@ -242,11 +243,11 @@ func BenchmarkPlan(b *testing.B) {
 
 func TestRequestedDeadlockIsChecked(t *testing.T) {
 	const stuck = header + "var x: 0..1; startstate begin x := 0; end; rule x = 0 ==> begin x := 1; end;"
-	if r := check(t, stuck, Properties(noDeadlock)); !probe.Of(nil, r.Result).Violates(noDeadlock) {
+	if r := check(t, stuck, Properties("no-deadlock")); !probe.Of(nil, r.Result).Violates("no-deadlock") {
 		t.Errorf("a model that gets stuck is %s", r.Result.Verdict)
 	}
 	for _, off := range []Option{Timed(), func(r *Request) { r.Deadlock = new(checker.DeadlockOff) }} {
-		if _, err := must(Library("ttl")).Plan(NewRequest(Properties(noDeadlock), off)); err == nil {
+		if _, err := must(Library("ttl")).Plan(NewRequest(Properties("no-deadlock"), off)); err == nil {
 			t.Error("no-deadlock is accepted although nothing checks it")
 		}
 	}
@@ -255,7 +256,7 @@ func TestRequestedDeadlockIsChecked(t *testing.T) {
 func TestChecksumCoversAddedInvariants(t *testing.T) {
 	plain := plan(counter)
 	added := must(plain.Target.Plan(Request{Invariants: []string{"x < 2"}}))
-	if sum := plain.checksum(); sum != checksum(plain.Model) || sum == added.checksum() {
+	if sum := plain.checksum(); sum != source.Checksum(plain.Model) || sum == added.checksum() {
 		t.Errorf("got %s without the invariant and %s with it", sum, added.checksum())
 	}
 }

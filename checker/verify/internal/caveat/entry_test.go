@@ -145,7 +145,7 @@ func TestIgnoredSettingsOfAProduct(t *testing.T) {
 
 func TestLeftOutTextConcernsTheFaultsThatItNames(t *testing.T) {
 	for text, want := range map[string]string{"Frozen machines": "[freeze]", "fencing by a lost token": "[loss fencing]", "glossy paint": "[]", "slow disks": "[crash]"} {
-		kinds := caveat.Concerns(plan(edited(small), "").Model, text)
+		kinds := subject.Concerns(plan(edited(small), "").Model, text)
 		advicetest.Equal(t, text, slices.Compact(kinds), want)
 	}
 	says(t, edited(small, "lost responses", "the weather"), "faults=none", "leaves out the weather.")

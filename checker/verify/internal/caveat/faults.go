@@ -97,7 +97,7 @@ func NotModelled(kinds []string) report.Caveat {
 // concerns nothing in particular may concern any check.
 func (c check) leftOut() (texts []string) {
 	for _, text := range c.Model.Head.LeavesOut {
-		if kinds := Concerns(c.Model, text); kinds == nil || c.enables(kinds) {
+		if kinds := subject.Concerns(c.Model, text); kinds == nil || c.enables(kinds) {
 			texts = append(texts, text)
 		}
 	}
@@ -112,25 +112,6 @@ func (c check) omissions() report.CaveatList {
 	}
 	text := "The model leaves out " + strings.Join(texts, "; ") + "."
 	return report.CaveatList{{Kind: report.CaveatUntested, Text: text, About: report.AboutOmissions}}
-}
-
-// faultWords are the words for a fault kind that do not contain its name.
-var faultWords = map[string][]string{"loss": {"lost", "loses"}, "freeze": {"frozen"}, "clock-jump": {"clock jump"}}
-
-// Concerns returns the fault kinds, or "fencing", that a model's `leaves-out` text is about. If
-// the annotation does not list them after `concerns`, they are those that the text mentions.
-func Concerns(m *murphi.Model, text string) (kinds []string) {
-	if declared := m.Head.ConcernsOf(text); declared != nil {
-		return declared
-	}
-
-	mentions := func(word string) bool { return strings.Contains(" "+strings.ToLower(text), " "+word) }
-	for _, kind := range slices.Concat(murphi.FaultKinds, m.FaultKinds(), []string{"fencing"}) {
-		if mentions(kind) || slices.ContainsFunc(faultWords[kind], mentions) {
-			kinds = append(kinds, kind)
-		}
-	}
-	return kinds
 }
 
 // vacuity says why a SAFE check could not have failed, or returns "". unwritten says that the

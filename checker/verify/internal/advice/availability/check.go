@@ -19,38 +19,18 @@ import (
 // A requirement is a requested outage or failover time, such as --outage 10s. The model of the
 // product's renewal or waiting loop decides it.
 type requirement struct {
-	flag, value string // value is empty if the request does not give the flag
+	flag, value string
 	faults      string // to enable in the loop model
 	property    string // of the loop model; it holds if the requirement is met
 }
 
-// allRequirements returns both requirements, whether or not the request gives their flags.
-func allRequirements(r *request.Request) []requirement {
-	return []requirement{
+// requirements returns the requirements that a request gives.
+func requirements(r *request.Request) []requirement {
+	all := []requirement{
 		{flag: "outage", value: r.Outage, faults: faultsOf(Kinds(r)...), property: keepsLock},
 		{flag: "max-failover", value: r.MaxFailover, faults: "crash", property: failsOver},
 	}
-}
-
-// requirements returns the requirements that a request gives.
-func requirements(r *request.Request) []requirement {
-	return slices.DeleteFunc(allRequirements(r), func(q requirement) bool { return q.value == "" })
-}
-
-// Decides reports whether a property is that of the request's --outage or --max-failover. A loop
-// model decides it, and not the lock's own model.
-func Decides(r *request.Request, property string) bool {
-	return slices.ContainsFunc(requirements(r), func(q requirement) bool { return q.property == property })
-}
-
-// FlagFor returns the flag, outage or max-failover, that makes a check decide a property, or "".
-func FlagFor(property string) string {
-	for _, q := range allRequirements(&request.Request{}) {
-		if q.property == property {
-			return q.flag
-		}
-	}
-	return ""
+	return slices.DeleteFunc(all, func(q requirement) bool { return q.value == "" })
 }
 
 // Uses returns the flags and options that the loops of the check's requirements depend on. They must

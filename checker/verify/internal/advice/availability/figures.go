@@ -20,9 +20,9 @@ import (
 
 // The properties of the loop models.
 const (
-	keepsLock = "keeps-lock" // the holder keeps the lock through the outage
-	failsOver = "fails-over" // a waiter takes over within max-failover
-	blocked   = "blocked"    // no waiter does; it gives the shortest takeover time
+	keepsLock = subject.KeepsLock
+	failsOver = subject.FailsOver
+	blocked   = "blocked" // no waiter does; it gives the shortest takeover time
 )
 
 // AddFigures adds the outage and the failover time to the tolerances of a lock.

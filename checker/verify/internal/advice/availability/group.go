@@ -119,10 +119,6 @@ func groupOf(entry string) *group {
 	return nil
 }
 
-// HasLoops reports whether the renewal and retry loops of a library entry are modelled, which
-// --outage needs.
-func HasLoops(entry string) bool { return groupOf(entry) != nil }
-
 // TuningOf returns the tuning of a library entry. It is empty for any other lock.
 func TuningOf(entry string) Tuning {
 	if g := groupOf(entry); g != nil {

@@ -17,10 +17,6 @@ import (
 
 const declaredModel = "loop/declared.murphi"
 
-// Declares reports whether a lock states its takeover time, in the catalogue or with `--! takeover`.
-// That is enough to decide --max-failover without a model of its loops.
-func Declares(e specs.Entry, m *syntax.Model) bool { return len(declarations(e, m)) > 0 }
-
 // declarations returns the waits of a catalogue entry, or of a user's model.
 func declarations(e specs.Entry, m *syntax.Model) []specs.Wait {
 	all := slices.Clone(e.Takeover.Waits)

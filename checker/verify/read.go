@@ -1,0 +1,156 @@
+package verify
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/config/options"
+	"lockcheck/checker/verify/internal/subject"
+)
+
+// Read is like [Target.Resolve], but runs no check. It is for a caller that derives several checks
+// from one request. It leaves the values in doubt in the request's Unsettled, for [Settle].
+func (t *Target) Read(req Request) (Request, error) {
+	normalizeLengths(&req)
+	if err := t.Err(); err != nil {
+		return req, err
+	}
+	files := filesToRead(&req)
+	if len(req.Params) == 0 && files == nil {
+		return req, nil
+	}
+
+	settings, invalid := options.Of(t.Peek(), t.entry()).Translate(req.Params)
+	if invalid != nil {
+		return req, request.Invalid(invalid.Name, req.Params[invalid.Name], invalid)
+	}
+	if files == nil {
+		return withOptions(req, settings), nil
+	}
+
+	blame := func(err error) error { return configError(&req, files, err) }
+	settings.Timeout, settings.NeedsTakeoverTime = req.Timeout, req.MaxFailover != ""
+	if err := settings.ReadFiles(files); err != nil {
+		return req, blame(err)
+	}
+	read := withOptions(req, settings)
+	all := settings.Alternatives()
+	if all != nil || settings.Omissions != nil || settings.NoTakeoverTime != nil {
+		read.Unsettled = &configAlternatives{
+			target: t, flags: settings.Flags(), loopOptions: settings.LoopOptions, all: all, blame: blame,
+			omissions: settings.Omissions, noTakeoverTime: settings.NoTakeoverTime,
+		}
+	}
+	return read, nil
+}
+
+// configAlternatives are the other values that a program may get instead of those that were read
+// from its files, such as the lease of a second lock. A CI job sees only the exit status, so a SAFE
+// has to hold for them too. They travel in [Request.Unsettled], which every plan settles, so a caller
+// cannot forget them.
+type configAlternatives struct {
+	target             *Target
+	flags, loopOptions map[string]string // that were read
+	all                []options.Alternative
+	// These depend on the check too; see withOmissions.
+	omissions      []options.Omission
+	noTakeoverTime *report.SourceError
+	// blame attributes an error to the request's --config flag.
+	blame func(error) error
+}
+
+// SplitConfig moves the PATH of FILE#PATH from Name to Selector. A name may itself contain #, so
+// the longest one that exists is the file. If none does, Name stays as it is.
+func SplitConfig(f ConfigFile) ConfigFile {
+	// An empty PATH, as from an unset variable in a script, must not select everything.
+	hasEmptyPath := strings.HasSuffix(f.Name, "#")
+	if f.Text != nil || f.Selector != "" || hasEmptyPath {
+		return f
+	}
+	if _, err := os.Stat(f.Name); err == nil {
+		return f
+	}
+
+	for end := len(f.Name) - 1; end > 0; end-- {
+		if f.Name[end] == '#' && isFileOrStdin(f.Name[:end]) {
+			return ConfigFile{Name: f.Name[:end], Selector: f.Name[end+1:], Pins: f.Pins}
+		}
+	}
+	return f
+}
+
+// isFileOrStdin reports whether the part of FILE#PATH before a # names a file, or is "-" for
+// standard input.
+func isFileOrStdin(name string) bool {
+	if name == "-" {
+		return true
+	}
+	info, err := os.Stat(name)
+	return err == nil && !info.IsDir()
+}
+
+// normalizeLengths rewrites the lengths of faults and requirements, such as PT45S, in Go's syntax.
+// It leaves an invalid one for the plan to report.
+func normalizeLengths(req *Request) {
+	for _, length := range []*string{&req.Pause, &req.Delay, &req.ClockJump, &req.Outage, &req.MaxFailover} {
+		if text, err := options.Duration(*length, ""); err == nil {
+			*length = text
+		}
+	}
+}
+
+// withOptions returns req with the flags that its options and files stand for, and their origins.
+func withOptions(req Request, settings *options.Settings) Request {
+	req.Config, req.ConfigFiles = "", nil
+	req.Params = settings.Flags()
+	if settings.LoopOptions != nil {
+		req.LoopOptions = subject.Merged(req.LoopOptions, settings.LoopOptions)
+	}
+
+	req.Sources = slices.Concat(req.Sources, settings.Sources)
+	req.Origins = slices.Concat(req.Origins, settings.Echo)
+	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(settings.Caveats))
+	return req
+}
+
+// configFiles returns all files of a request, in the order of their layers.
+func configFiles(req *Request) []ConfigFile {
+	if req.Config == "" {
+		return req.ConfigFiles
+	}
+	return append([]ConfigFile{{Name: req.Config}}, req.ConfigFiles...)
+}
+
+// filesToRead returns the [configFiles] of a request, with each FILE#PATH split.
+func filesToRead(req *Request) (files []options.File) {
+	for _, file := range configFiles(req) {
+		files = append(files, options.File(SplitConfig(file)))
+	}
+	return files
+}
+
+// configError attributes err to the --config flag of the file that it is about, or else to the
+// first. files holds the request's [filesToRead].
+func configError(req *Request, files []options.File, err error) error {
+	blamed := 0
+	if located, ok := errors.AsType[*report.SourceError](err); ok {
+		isSource := func(f options.File) bool { return f.Name == located.Sources[0].File }
+		blamed = max(0, slices.IndexFunc(files, isSource))
+	}
+	return request.Invalid("config", configFiles(req)[blamed].String(), err)
+}
+
+// withSources adds the places in the files to an error about values that came from there.
+func withSources(err error, sources []report.Source) error {
+	if e, ok := errors.AsType[*RequestError](err); ok {
+		if blamed := options.Blame(sources, e.Flag, e.Err); blamed != nil {
+			return request.Invalid(e.Flag, e.Value, blamed)
+		}
+	}
+	return err
+}

@@ -1,0 +1,196 @@
+package verify
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/caveat"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// ForAllDurations returns an untimed plan whose properties, if they hold, also hold for p with any
+// durations. It returns nil if there is none.
+func (p *Plan) ForAllDurations() *Plan {
+	change := caveat.WorstTiming(p.config())
+	change.Advisory = p.advisory
+	q, err := p.with(change)
+	if err != nil || q.Coverage(nil) != report.AllDurations {
+		return nil
+	}
+	return q
+}
+
+// AsTimed returns the timed counterpart of an untimed plan whose request
+// sets durations, and nil for any other plan.
+func (p *Plan) AsTimed() (*Plan, error) {
+	if !p.givesDurations() || p.Request.Prove {
+		return nil, nil
+	}
+	return p.timedPlan(p.Request)
+}
+
+var errNoTimedProperty = errors.New("the requested properties are not checked in bounded time")
+
+// timedPlan plans a variation of p's request, without what a timed check cannot do.
+func (p *Plan) timedPlan(req Request) (*Plan, error) {
+	req.Timed = true
+	req.Deadlock = nil
+	req.Outage = ""
+	req.OutageKind = ""
+	req.MaxFailover = ""
+	req.RunDir = ""
+	req.Resume = false
+	req.AllShortest = false
+	req.Next = 0
+	req.Prove = false
+	req.Properties = slices.DeleteFunc(slices.Clone(req.Properties), func(name string) bool {
+		return slices.ContainsFunc(p.Model.Properties, func(r *murphi.Rule) bool {
+			return r.Prop == murphi.Liveness && r.Title == subject.Respell(name, p.Properties)
+		})
+	})
+	if len(req.Properties) == 0 && len(p.Request.Properties) > 0 {
+		return nil, errNoTimedProperty
+	}
+	q, err := p.Target.planAgain(req, nil)
+	if refused, ok := errors.AsType[*RequestError](err); ok && refused.Flag == "property" && slices.Contains(req.Properties, refused.Value) {
+		// It has no timed form, like no-deadlock, but the other properties may.
+		req.Properties = slices.DeleteFunc(req.Properties, func(name string) bool { return name == refused.Value })
+		return p.timedPlan(req)
+	}
+	if err == nil {
+		q.meaning.Typed.Limits = p.meaning.Typed.Limits
+	}
+	return q, err
+}
+
+// timedForVerdict returns the plan with its durations. The probes of several faults share one timed
+// program, unless they name properties, of which [Plan.timedPlan] may have to drop some.
+func (p *Plan) timedForVerdict() (*Plan, error) {
+	if p.probe && p.varies && len(p.Request.Properties) == 0 {
+		return p.with(subject.Change{Timed: true, Safety: true, Probe: true})
+	}
+	return p.timedPlan(p.Request)
+}
+
+// withClients returns the plan of p's request for exactly n clients.
+func (p *Plan) withClients(n int) (*Plan, error) {
+	if n == p.clients() {
+		exact := *p
+		exact.Request.AnyClients, exact.meaning.Typed.AnyClients = "", ""
+		return &exact, nil
+	}
+
+	req := p.Request
+	req.AnyClients = ""
+	change := subject.Change{Task: "--clients " + strconv.Itoa(n)}
+	if flag := p.Target.clientsFlag(); flag != "" {
+		change.Params = map[string]string{flag: strconv.Itoa(n)}
+		p.overrideParams(&req, change.Params)
+	}
+
+	var exact *Plan
+	var err error
+	if sized := p.Target.sizedFor(n); sized != p.Target {
+		exact, err = sized.newPlan(req, change)
+	} else {
+		exact, err = p.with(change)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	// Unlike a check for advice, it stands in for the user's own.
+	exact.Request.MustHold = p.Request.MustHold
+	exact.meaning.Used, exact.features = p.meaning.Used, p.features
+	exact.meaning.Typed.Limits = p.meaning.Typed.Limits
+	return exact, nil
+}
+
+// answersAnyClients reports whether res, which may be nil, is the result of a request with AnyClients.
+func answersAnyClients(res *checker.Result) bool {
+	return res != nil && res.Proof != nil && res.Proof.Asked != ""
+}
+
+// exactPlan returns the plan whose search gave the traces and counts of a result. That is p, unless it has AnyClients.
+func (p *Plan) exactPlan(res *checker.Result) *Plan {
+	if p.Request.AnyClients == "" || !answersAnyClients(res) {
+		return p
+	}
+	if res.Verdict == checker.Unsafe {
+		if exact, err := p.withClients(res.Proof.Clients); err == nil { // only a corrupt cache fails, and its traces too
+			return exact
+		}
+	}
+	exact, _ := p.withClients(p.clients())
+	return exact
+}
+
+// plainAfter returns the plan with plain tokens if a search has failed because the model issues a token
+// below a live one, and otherwise nil.
+func (p *Plan) plainAfter(failed error) *Plan {
+	spec, ok := errors.AsType[*checker.SpecError](failed)
+	searchedAlready := errors.As(failed, new(*BrokenTokensError))
+	if !ok || searchedAlready || spec.Failure.Kind != murphi.MintBelowLive || p.Target.Entry != nil {
+		return nil
+	}
+	name := ordinalAt(p.Model, spec.Failure.At)
+	if name == "" {
+		return nil
+	}
+	plain, err := p.withPlain(name)
+	if err != nil {
+		return nil
+	}
+	plain.Target.tokenError = cmp.Or(p.Target.tokenError, failed)
+	plain.Target.tokenFault = tokenFaultOf(plain.Target.tokenError)
+	return plain
+}
+
+// withPlain plans p's request with further types as plain ranges.
+func (p *Plan) withPlain(names ...string) (*Plan, error) {
+	plain, err := p.Target.withPlain(names...).planAgain(p.current(), nil)
+	if err == nil {
+		plain.meaning.Typed = p.meaning.Typed
+	}
+	return plain, err
+}
+
+// ordinalAt names the type of the token that an expression of a checked model issues, or returns "".
+func ordinalAt(m *murphi.Model, at syntax.Span) (name string) {
+	visit := func(node syntax.Node) {
+		if sum, ok := node.(*syntax.Binary); ok && sum.Span == at && sum.Of().Ordinal {
+			name = sum.Of().Decl.Name
+		}
+	}
+	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { syntax.Inspect(r.Body, visit) })
+	for _, f := range m.Funcs {
+		syntax.Inspect(f.Body, visit)
+	}
+	return name
+}
+
+// searcher returns the plan that found a result of [Plan.Check]: p, or p with plain tokens, with its
+// durations or with an exact number of clients.
+func (p *Plan) searcher(res *checker.Result) *Plan {
+	p = p.exactPlan(res)
+	if res != nil && len(res.PlainTypes) > len(p.Target.loaded.Plain) {
+		if plain, err := p.withPlain(res.PlainTypes...); err == nil {
+			plain.Target.tokenFault = tokenFault{res.PlainCause, res.PlainCounter}
+			return plain
+		}
+	}
+	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {
+		return p
+	}
+	timed, err := p.timedPlan(p.Request)
+	if err != nil {
+		return p
+	}
+	return timed
+}
