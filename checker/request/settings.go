@@ -228,3 +228,9 @@ var Settings = []*Setting{
 func Of(command Commands) []*Setting {
 	return slices.DeleteFunc(slices.Clone(Settings), func(s *Setting) bool { return s.Commands&command == 0 && (command != Init || s.Key == "") })
 }
+
+// The flags that mean the same for every lock, unless its model declares them itself.
+const (
+	TTLFlag     = "ttl"      // sets the duration with the role lease
+	JobTimeFlag = "job-time" // the time from acquiring the lock to the last write
+)

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -128,7 +129,7 @@ func (t *Target) FaultKindsWith(params map[string]string) []string {
 
 // FlagOf returns the flag of the parameter or duration that has a role, or else
 // of the one that is named after the role. It returns "" if there is none.
-func (t *Target) FlagOf(role string) (flag string) { return subject.FlagOf(t.Peek(), role) }
+func (t *Target) FlagOf(role string) (flag string) { return roles.Flag(t.Peek(), role) }
 
 // Exempts reports whether the catalogue or the model says that a kind of fault cannot affect the lock.
 func (t *Target) Exempts(kind string) bool { return t.entry().NotApplicable[kind].Reason != "" }

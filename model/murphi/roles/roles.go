@@ -30,6 +30,34 @@ func FlagImplies(flag, role string) bool {
 	return flag == role || slices.Contains(conventional[role], strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))
 }
 
+// Flag returns the flag of the parameter or duration that has a role, or else
+// of the one that is named after the role. It returns "" if there is none.
+func Flag(m *syntax.Model, role string) (flag string) {
+	foundByRole := false
+	consider := func(name, declaredRole string) {
+		hasRole := declaredRole == role
+		// A part names its duration after the role. That yields to a model's own with the role.
+		yields := name == role && foundByRole
+		switch {
+		case hasRole && !yields:
+			flag = name
+			foundByRole = true
+		case flag == "" && FlagImplies(name, role):
+			flag = name
+		}
+	}
+
+	for _, item := range m.Items {
+		if constant, ok := item.(*syntax.ConstDecl); ok && constant.Param != nil {
+			consider(constant.Param.Flag, constant.Role)
+		}
+	}
+	for _, duration := range m.Head.Durations {
+		consider(duration.Flag(), duration.Role)
+	}
+	return flag
+}
+
 // DurationFlag returns the flag of the duration with a role, or "".
 func DurationFlag(m *syntax.Model, role string) (flag string) {
 	for _, d := range m.Head.Durations {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 )
 
@@ -29,7 +30,7 @@ func (c check) jobTimeScope() (all report.CaveatList) {
 
 	// --job-time ends the job however long --work makes each of its steps.
 	step, hasWork := c.DurationOf("work")
-	givesBoth := hasWork && c.Given(step.Flag) && c.Given(subject.JobTimeFlag)
+	givesBoth := hasWork && c.Given(step.Flag) && c.Given(request.JobTimeFlag)
 	if givesBoth && step.Value.Cmp(total) > 0 {
 		all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: "--work " + step.Text + " does not extend the job beyond --job-time."})
 	}

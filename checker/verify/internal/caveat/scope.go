@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"
@@ -60,7 +61,7 @@ func job(p *subject.Config) *report.Job {
 	work, _ := p.Duration("work")
 	j := &report.Job{Time: work.Text, Steps: 1, Flag: work.Flag, Step: work.Text}
 	steps := subject.JobSteps(p.Model)
-	if steps > 1 && work.Flag != subject.JobTimeFlag { // the flag bounds each step
+	if steps > 1 && work.Flag != request.JobTimeFlag { // the flag bounds each step
 		j.Time = murphi.TimeSpan.Text(total)
 		j.Steps = steps
 	}

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -66,8 +67,8 @@ func SingleFaults(r *request.Request) (all []SingleFault) {
 // SingleFaults returns the single faults of the request.
 func (c *Config) SingleFaults() []SingleFault { return SingleFaults(&c.Asked) }
 
-// FlagOf is the function [FlagOf] for the check's model.
-func (c *Config) FlagOf(role string) string { return FlagOf(c.Model, role) }
+// FlagOf is [roles.Flag] for the check's model.
+func (c *Config) FlagOf(role string) string { return roles.Flag(c.Model, role) }
 
 // BoundFlag is the function [BoundFlag] for the check's model.
 func (c *Config) BoundFlag(kind string) string { return BoundFlag(c.Model, kind) }

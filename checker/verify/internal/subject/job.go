@@ -5,13 +5,8 @@ import (
 	"math/big"
 	"slices"
 
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi/syntax"
-)
-
-// The flags that mean the same for every lock, unless its model declares them itself.
-const (
-	TTLFlag     = "ttl"      // sets the duration with the role lease
-	JobTimeFlag = "job-time" // the time from acquiring the lock to the last write
 )
 
 // WriteTimeoutFlag is the optional duration after which a holder stops waiting for its write.
@@ -38,7 +33,7 @@ func EqualShares(m *syntax.Model) string {
 // and latency. It returns nil if the job may take any time.
 func (c *Config) JobTime() *big.Rat {
 	work, hasWork := c.Duration("work")
-	if work.Flag == JobTimeFlag { // it bounds the whole job, and not each step
+	if work.Flag == request.JobTimeFlag { // it bounds the whole job, and not each step
 		return work.Value
 	}
 

@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/specs"
 )
 
@@ -120,7 +121,7 @@ func TestFlagOfARole(t *testing.T) {
 		"--! duration WORK 1s \"a\" role work\n":                                      "work",
 	} {
 		m, _ := murphi.Parse(&murphi.Source{Name: "m", Text: declarations + "var x: boolean;"})
-		equal(t, declarations, subject.FlagOf(m, "work"), want)
+		equal(t, declarations, roles.Flag(m, "work"), want)
 	}
 }
 

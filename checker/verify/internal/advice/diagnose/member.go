@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 )
 
 // A member is one check of the suite, with cached results for each patch that was tried.
@@ -119,7 +120,7 @@ func (m *member) withHeadroom(req request.Request) request.Request {
 	req.Outage = lengthen(req.Outage)
 	req.Params = maps.Clone(req.Params)
 	for _, role := range subject.DemandRoles {
-		if flag := subject.FlagOf(m.Model, role); req.Params[flag] != "" {
+		if flag := roles.Flag(m.Model, role); req.Params[flag] != "" {
 			req.Params[flag] = lengthen(req.Params[flag])
 		}
 	}
@@ -234,6 +235,6 @@ func (m *member) planSurvey(req request.Request) (Plan, error) {
 // gets no survey of tolerances.
 func (m *member) usesDurations(req request.Request) bool {
 	timed := req.Timed || subject.SingleFaults(&req) != nil
-	givesWorkTime := req.Params[subject.FlagOf(m.Model, "work")] != ""
+	givesWorkTime := req.Params[roles.Flag(m.Model, "work")] != ""
 	return timed || givesWorkTime || req.HasRequirements()
 }

@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/verify/internal/advice/availability"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/specs"
 )
 
@@ -71,7 +72,7 @@ func valueOf(c Plan, flag string) time.Duration {
 func (m *member) tunable(sources []report.Source) (all []specs.Option) {
 	skip := map[string]bool{} // by flag
 	for _, role := range slices.Concat(subject.DemandRoles, []string{"travel", "drift"}) {
-		skip[subject.FlagOf(m.Model, role)] = true
+		skip[roles.Flag(m.Model, role)] = true
 	}
 
 	for _, source := range sources {

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/subject"
@@ -59,7 +60,7 @@ func longerLease(ctx context.Context, check subject.Check) (*report.LongerLease,
 // givenWork returns how long the whole job takes, and whether the request says so.
 func givenWork(check subject.Check) (work murphi.DurationSetting, given bool) {
 	// Look for the flag first, because it lacks the role if the job may overrun.
-	if job, ok := check.DurationOf(subject.JobTimeFlag); ok {
+	if job, ok := check.DurationOf(request.JobTimeFlag); ok {
 		return job, check.Given(job.Flag)
 	}
 

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/subject"
@@ -32,7 +33,7 @@ func marginOf(p subject.Check, d murphi.DurationSetting, fault report.Fault) *re
 		m.WorkFlag = work.Flag
 		m.WorkTime = work.Text
 		m.WorkSteps = 1
-		if work.Flag != subject.JobTimeFlag {
+		if work.Flag != request.JobTimeFlag {
 			m.WorkSteps = subject.JobSteps(p.Model)
 		}
 	}

@@ -78,7 +78,7 @@ const (
 	perJob                 // an option of one job
 	jobDefault             // the default of such an option
 	inJob                  // anything inside a job that the file names
-	roles
+	roleCount
 )
 
 func roleOf(o specs.Option, k key) role {

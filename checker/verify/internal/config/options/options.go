@@ -14,8 +14,9 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -50,12 +51,12 @@ func Of(m *syntax.Model, e specs.Entry) Vocabulary {
 		}
 	}
 	v.shared = map[string]string{}
-	if _, own := v.Find(subject.TTLFlag); !own && slices.Contains(v.Durations, subject.FlagOf(m, "lease")) {
-		v.shared[subject.TTLFlag] = subject.FlagOf(m, "lease")
+	if _, own := v.Find(request.TTLFlag); !own && slices.Contains(v.Durations, roles.Flag(m, "lease")) {
+		v.shared[request.TTLFlag] = roles.Flag(m, "lease")
 	}
 	// A library lock without a work time renews. A user's model may just not say which duration it is.
-	if slices.Contains(v.Durations, subject.FlagOf(m, "work")) || !v.usersModel && v.Durations != nil {
-		v.shared[subject.JobTimeFlag] = subject.JobTimeFlag
+	if slices.Contains(v.Durations, roles.Flag(m, "work")) || !v.usersModel && v.Durations != nil {
+		v.shared[request.JobTimeFlag] = request.JobTimeFlag
 	}
 	return v
 }
@@ -161,7 +162,7 @@ func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
 
 // overriding returns the lock's own name for its lease, if params have that beside --ttl.
 func (v Vocabulary) overriding(name string, params map[string]string) string {
-	if name != subject.TTLFlag || v.shared[name] == "" || slices.Contains(v.Params, name) {
+	if name != request.TTLFlag || v.shared[name] == "" || slices.Contains(v.Params, name) {
 		return ""
 	}
 	for _, other := range slices.Sorted(maps.Keys(params)) {

@@ -65,7 +65,7 @@ type selection struct {
 	hasJobs   bool     // the product has options for each job
 	// narrowed says of each role whether the selection has a setting in it. The other roles
 	// are not restricted, so that a job keeps its defaults and its queue.
-	narrowed [roles]bool
+	narrowed [roleCount]bool
 	// neighbours holds the sections in which a selector names one option's own key. It chooses
 	// among the values of that option, so the section's other options stay unless they are selected elsewhere.
 	neighbours map[neighbourhood]bool
@@ -114,8 +114,8 @@ func (r *reader) narrow(s *selection) {
 	if s.narrowed[jobDefault] {
 		s.narrowed[perJob], s.narrowed[inJob] = true, true
 	}
-	if s.narrowed == [roles]bool{} {
-		s.narrowed = [roles]bool{true, true, true, true}
+	if s.narrowed == [roleCount]bool{} {
+		s.narrowed = [roleCount]bool{true, true, true, true}
 	}
 }
 

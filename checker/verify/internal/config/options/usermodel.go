@@ -9,8 +9,8 @@ import (
 
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify/internal/config/configfile"
-	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -46,14 +46,14 @@ func paramsAndRates(m *syntax.Model) (all []specs.Option) {
 
 // durationRoles returns the role of each duration that has one, by flag.
 func durationRoles(m *syntax.Model) map[string]string {
-	roles := map[string]string{}
+	byFlag := map[string]string{}
 	for _, d := range murphi.Durations(m) {
-		roles[d.Flag] = d.Ann.Role
+		byFlag[d.Flag] = d.Ann.Role
 	}
 	for _, role := range []string{"lease", "max-pause", "max-delay"} { // these have conventional names too
-		roles[subject.FlagOf(m, role)] = role
+		byFlag[roles.Flag(m, role)] = role
 	}
-	return roles
+	return byFlag
 }
 
 // roleName returns the role of a duration as a further key for it, unless that is ambiguous.

@@ -5,13 +5,14 @@ import (
 
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
 
 // MarkStandingSkew sets [syntax.DurationAnn.Standing] in a parsed model, unless its skew is what a clock
 // jump causes. Otherwise --clock-jump would overwrite that skew, and so check another lock.
 func MarkStandingSkew(m *murphi.Model) {
-	flag := subject.FlagOf(m, "max-skew")
+	flag := roles.Flag(m, "max-skew")
 	i := slices.IndexFunc(m.Head.Durations, func(d *syntax.DurationAnn) bool { return d.Flag() == flag })
 	if i < 0 || !slices.Contains(m.FaultKinds(), subject.ClockJump) {
 		return
