@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"testing/fstest"
 
-	"lockcheck/checker/verify/internal/config/options"
+	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"

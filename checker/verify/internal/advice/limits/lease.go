@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/sweep"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"

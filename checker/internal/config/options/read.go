@@ -9,9 +9,9 @@ import (
 	"strings"
 	"sync"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/specs"
 )
 

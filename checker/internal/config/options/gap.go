@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/config/configfile"
 )
 
 // Files may configure several components, such as a controller and a webhook. Where both set

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 )
 
 // A view is what the files set for one choice of profiles.

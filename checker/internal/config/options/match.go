@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -12,9 +12,9 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/model/murphi"
 	"lockcheck/model/textfile"
 	"lockcheck/specs"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/agext/levenshtein"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 )
 
 // maxChoices is the number of alternatives that a message lists.

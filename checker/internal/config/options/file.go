@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )

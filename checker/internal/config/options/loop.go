@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -3,8 +3,8 @@ package options
 import (
 	"strconv"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/config/configfile"
 )
 
 // A stray value has a common name for a lease, such as timeout, in a file with lock calls, but is the

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 )
 
 // These select none of the profiles or cloud platforms that a file names, as in Spring.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/config/configfile"
 )
 
 // A Use is a place that sets an option by means of a constant, a variable or a YAML anchor.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/specs"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify/internal/config/configfile"
 )
 
 // This file finds the selectors that a suite can store, which must outlast edits to the files.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/verify/internal/config/configfile"
+	"lockcheck/checker/internal/config/configfile"
 )
 
 // variables indexes all settings by their folded last key, to look up ${a.b}.
