@@ -49,7 +49,7 @@ func (b reportBuilder) build(ctx context.Context) {
 	if res.Proof != nil {
 		proof.Describe(b.Model, r)
 	}
-	if res.Verdict != checker.Safe || !r.Library || !b.Asked.Timed { // otherwise they are caveats
+	if res.Verdict != checker.Safe || !r.Library || !b.Request.Timed { // otherwise they are caveats
 		b.note(b.Settings.DurationNotes(b.Model)...)
 	}
 	b.noteRemark()
@@ -112,7 +112,7 @@ func (b reportBuilder) noteRemark() {
 	b.note(remark)
 
 	// Other faults qualify a SAFE, but distract from a run that needs none of them, if the user chose its faults.
-	choseFaults := b.Asked.Faults != "" || b.Asked.Timed
+	choseFaults := b.Request.Faults != "" || b.Request.Timed
 	runNeedsNone := suggested != nil && r.Violation() != nil && !slices.ContainsFunc(suggested, r.Involves)
 	if choseFaults && runNeedsNone {
 		r.Background = append(r.Background, remark)
@@ -135,10 +135,10 @@ func (b reportBuilder) notePrevention() {
 // entryOfVariant names the library's entry that shows the bug of the requested variant, or returns "".
 // Under the protocol's own defaults, the usual race of an unfenced lock may hide that bug.
 func (b reportBuilder) entryOfVariant() string {
-	if !b.Library || b.Asked.Variant == "" {
+	if !b.Library || b.Request.Variant == "" {
 		return ""
 	}
-	entry, _ := specs.Find(b.Name + "-" + b.Asked.Variant)
+	entry, _ := specs.Find(b.Name + "-" + b.Request.Variant)
 	if entry.Verdict != checker.Unsafe.String() {
 		return ""
 	}
@@ -178,7 +178,7 @@ func productWithOutageModel(own specs.Entry) string {
 // that from a rule that can never fire.
 func (b reportBuilder) jumpIsHarmless(ctx context.Context) bool {
 	res := b.report.Result
-	if res.Verdict != checker.Safe || !b.Asked.Timed {
+	if res.Verdict != checker.Safe || !b.Request.Timed {
 		return false
 	}
 	if !b.Enables(subject.ClockJump) || probe.Of(b.Model, res).Fired(subject.ClockJump) {

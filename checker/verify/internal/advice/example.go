@@ -29,7 +29,7 @@ func Example(ctx context.Context, check subject.Check, r *report.Report, fallbac
 		return nil, err
 	}
 
-	asked := check.Asked.Properties
+	asked := check.Request.Properties
 	ignoresData := len(asked) > 0 && !slices.ContainsFunc(check.Properties, words.LosesData)
 	aboutQueue := slices.Contains(check.Properties, "no-herd") || slices.Contains(check.Properties, "fifo")
 	if aboutQueue && ignoresData {

@@ -57,9 +57,9 @@ func FaultSets(ctx context.Context, p subject.Check) (*report.FaultSets, error) 
 // each, because any number of short ones add up to any length.
 func considered(p subject.Check) string {
 	switch {
-	case p.Asked.Faults != "":
+	case p.Request.Faults != "":
 		return murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults}.String()
-	case !p.Asked.Timed:
+	case !p.Request.Timed:
 		return "all"
 	}
 	set := murphi.FaultSet{Mode: murphi.FaultsListed}
@@ -187,12 +187,12 @@ func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 	r := p.Report(nil)
 	r.Result, r.Command = res, ""
 	if len(v) > 0 {
-		r.Command = " --faults " + p.Asked.Faults
+		r.Command = " --faults " + p.Request.Faults
 	}
 	if res.Verdict != checker.Unsafe || res.Limit != nil {
-		r.Result = o.witnesses[p.Asked.Faults]
+		r.Result = o.witnesses[p.Request.Faults]
 		r.Command += " --first"
-		if len(p.Asked.Properties) == 0 {
+		if len(p.Request.Properties) == 0 {
 			r.Command += " --property " + phrase.Shell(r.Result.Properties[0].Name)
 		}
 	}
@@ -202,7 +202,7 @@ func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 // asTimedIfNeeded returns r, a report of p. If only the durations break an untimed p, the trace is a
 // timed one, so it returns the same result as a report of the timed check.
 func asTimedIfNeeded(p subject.Check, r *report.Report) *report.Report {
-	if p.Asked.Timed || r.Result.Zones == 0 {
+	if p.Request.Timed || r.Result.Zones == 0 {
 		return r
 	}
 	timed, err := p.With(subject.Change{Timed: true})

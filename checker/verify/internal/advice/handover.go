@@ -75,7 +75,7 @@ func handover(ctx context.Context, check subject.Check) *checker.PropertyResult 
 // instantExample returns a run as an example in which no time passes, or nil if the durations rule that out.
 func instantExample(check subject.Check, run *naive.Run, name string) *checker.PropertyResult {
 	var times []*big.Rat
-	if check.Asked.Timed {
+	if check.Request.Timed {
 		times = slices.Repeat([]*big.Rat{new(big.Rat)}, len(run.Steps))
 		if run.CheckTimes(check.Settings.Delay, times) != nil {
 			return nil

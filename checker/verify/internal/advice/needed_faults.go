@@ -50,7 +50,7 @@ func NeededFaults(trace *checker.Trace, decide func(kinds []string) checker.Deci
 // AddNeededFaults sets r.NeededFaults and r.FewerFaults.
 func AddNeededFaults(ctx context.Context, check subject.Check, r *report.Report) (err error) {
 	shown := r.Violation()
-	if shown == nil || check.Asked.Prove {
+	if shown == nil || check.Request.Prove {
 		return nil
 	}
 
@@ -87,7 +87,7 @@ func underFaults(ctx context.Context, check subject.Check, kinds []string, prope
 	}
 
 	effort := subject.Effort{States: sideStates, Until: []string{property}}
-	if check.Asked.Timed {
+	if check.Request.Timed {
 		effort.States /= probe.ZoneCost
 	}
 	answer, err := probe.Decide(ctx, narrower, effort)

@@ -17,7 +17,7 @@ import (
 // unplanned returns a check that can be described, but not searched.
 func unplanned(target *verify.Target, words string) subject.Check {
 	p := plan(target, words)
-	c := &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Defaults: map[string]string{}}
+	c := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Defaults: map[string]string{}}
 	for _, info := range murphi.Params(target.Peek()) {
 		c.Defaults[info.Flag] = info.Default
 	}

@@ -17,7 +17,7 @@ import (
 // smaller, such as "--clients 2". It returns the check itself and "" if no smaller one has the
 // violation too. violation is nil for a SAFE check.
 func Smallest(ctx context.Context, check subject.Check, violation *checker.PropertyResult) (subject.Check, string) {
-	if check.Asked.Prove {
+	if check.Request.Prove {
 		return check, ""
 	}
 	for _, clients := range usualClients(check) {
@@ -48,7 +48,7 @@ func usualClients(check subject.Check) []int {
 // together were too many to find it at first, it tries only the fault that showed it. Without time,
 // more faults only add runs.
 func reproduces(ctx context.Context, check subject.Check, violation *checker.PropertyResult) bool {
-	if violation.FoundWith != "" && !check.Asked.Timed {
+	if violation.FoundWith != "" && !check.Request.Timed {
 		oneFault := subject.Change{Task: "--faults " + violation.FoundWith, Faults: violation.FoundWith, Properties: []string{violation.Name}}
 		if narrower, err := check.With(oneFault); err == nil {
 			check = narrower

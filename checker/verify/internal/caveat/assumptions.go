@@ -87,9 +87,9 @@ func (c check) idComesWithGrant() report.CaveatList {
 
 // declaredCaveats returns the entry's caveats that apply to the check.
 func (c check) declaredCaveats() report.CaveatList {
-	applying := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed)
+	applying := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Request.Timed)
 	applying = slices.DeleteFunc(applying, func(caveat specs.Caveat) bool {
-		return caveat.Selected != "" && !slices.Contains(c.Asked.Properties, caveat.Selected)
+		return caveat.Selected != "" && !slices.Contains(c.Request.Properties, caveat.Selected)
 	})
 	for _, caveat := range c.Entry.Caveats {
 		if c.hasShortDurations(caveat) {
@@ -117,7 +117,7 @@ func (c check) selectionAssumption() report.CaveatList {
 // hasShortDurations reports whether a caveat is about durations below some limits
 // ([specs.Caveat.Below]), and the check is timed and has such durations.
 func (c check) hasShortDurations(caveat specs.Caveat) bool {
-	if caveat.Below == nil || !c.Asked.Timed {
+	if caveat.Below == nil || !c.Request.Timed {
 		return false
 	}
 	for flag, limit := range caveat.Below {
@@ -144,7 +144,7 @@ func (c check) mainAssumption() report.CaveatList {
 		assumes = specs.Assumption{That: strings.Join(c.Model.Head.Untimed, "; "), Untimed: true}
 	}
 
-	replacedByDurations := assumes.Untimed && c.Asked.Timed
+	replacedByDurations := assumes.Untimed && c.Request.Timed
 	if replacedByDurations || !assumes.Applies(c.Settings.Params) {
 		return nil
 	}
@@ -173,7 +173,7 @@ func (c check) mainAssumption() report.CaveatList {
 // defaultDurations lists the durations of a timed check that come neither from the user
 // nor from the product's source.
 func (c check) defaultDurations() report.CaveatList {
-	if !c.Asked.Timed {
+	if !c.Request.Timed {
 		return nil
 	}
 	assumed := c.assumedDurations()

@@ -32,14 +32,14 @@ func (c check) addConditions(r *report.Report) {
 func AddConditionsOfSafePart(config *subject.Config, r *report.Report, kinds ...string) {
 	safePart := check{new(*config)}
 	safePart.Settings.Faults = slices.Clone(config.Settings.Faults)
-	safePart.Asked.Params = subject.Merged(config.Asked.Params, nil)
+	safePart.Request.Params = subject.Merged(config.Request.Params, nil)
 	for _, kind := range kinds {
 		if !safePart.Enables(kind) {
 			safePart.Settings.Faults = append(safePart.Settings.Faults, murphi.FaultBudget{Kind: kind, Max: 1})
 		}
 		for _, flag := range subject.SizeFlags(config.Model, kind) {
 			if !config.Given(flag) { // it was varied, so its default is not assumed
-				safePart.Asked.Params[flag] = ""
+				safePart.Request.Params[flag] = ""
 			}
 		}
 	}
@@ -73,7 +73,7 @@ func asConditions(caveats report.CaveatList) (all []report.Condition) {
 func (c check) markedConditions() (all []report.Condition) {
 	if c.Library {
 		hasOwnToken := slices.ContainsFunc(c.assumptions(), func(caveat report.Caveat) bool { return caveat.About == report.AboutToken })
-		for _, marked := range c.Entry.ConditionsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed) {
+		for _, marked := range c.Entry.ConditionsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Request.Timed) {
 			if marked.NamesToken && hasOwnToken {
 				continue
 			}
@@ -83,7 +83,7 @@ func (c check) markedConditions() (all []report.Condition) {
 	}
 
 	clauses := c.Model.Head.Assumes
-	if !c.Asked.Timed {
+	if !c.Request.Timed {
 		clauses = slices.Concat(clauses, c.Model.Head.Untimed)
 	}
 	for _, clause := range clauses {

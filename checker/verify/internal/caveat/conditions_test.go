@@ -140,7 +140,7 @@ func TestSafePartHasTheConditionsOfItsFaults(t *testing.T) {
 		{"ttl", "crash", "finishes within the lease"},
 	} {
 		p := plan(library(c.lock), "faults=none")
-		config := &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
+		config := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
 		r := &report.Report{}
 		caveat.AddConditionsOfSafePart(config, r, c.fault)
 

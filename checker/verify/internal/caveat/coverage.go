@@ -36,7 +36,7 @@ import (
 // Its timers then only remove runs.
 func Coverage(config *subject.Config, r *report.Report) report.Coverage {
 	c := check{config}
-	if c.Asked.Timed || !c.unlimited("pause") {
+	if c.Request.Timed || !c.unlimited("pause") {
 		return report.FittingDurations
 	}
 	if r != nil && missesRuns(r) {
@@ -46,7 +46,7 @@ func Coverage(config *subject.Config, r *report.Report) report.Coverage {
 	switch {
 	case !asksIfTimed(c.Model):
 		return report.AllDurations
-	case !c.Library || len(c.Asked.Invariants) > 0: // an added invariant may tell a pause from slow work
+	case !c.Library || len(c.Request.Invariants) > 0: // an added invariant may tell a pause from slow work
 		return report.AnyLease
 	case c.messagesTakeTime() && !c.unlimited("delay"):
 		return report.AnyLease

@@ -115,13 +115,13 @@ func TestSelectedPropertiesStateTheirAssumption(t *testing.T) {
 func TestIgnoredSettingsOfAProduct(t *testing.T) {
 	ignored := func(product, words string, change func(*subject.Config)) string {
 		p := plan(library(product), words)
-		c := &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
-		c.Asked.Params = nil
+		c := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
+		c.Request.Params = nil
 		change(c)
 		return fmt.Sprint(caveat.Ignored(c).Texts())
 	}
 	inFile := func(name string) func(*subject.Config) {
-		return func(c *subject.Config) { c.Asked.Sources = []report.Source{{Option: name}} }
+		return func(c *subject.Config) { c.Request.Sources = []report.Source{{Option: name}} }
 	}
 	const ping, stalled = "pingConnectionInterval", "stalledInterval"
 	for _, c := range []struct {
@@ -134,7 +134,7 @@ func TestIgnoredSettingsOfAProduct(t *testing.T) {
 		{"redisson", ping + "=1000", func(c *subject.Config) { c.Used = []string{ping} }, "[]"},
 		{"bullmq", stalled + "=1000", inFile(stalled), "--" + stalled + " has no effect"},
 		{"patroni", "timed ttl=5", inFile(""), "Adjusted: "},
-		{"patroni", "timed ttl=5", func(c *subject.Config) { c.Asked.Timed = false }, "[]"},
+		{"patroni", "timed ttl=5", func(c *subject.Config) { c.Request.Timed = false }, "[]"},
 	} {
 		if got := ignored(c.product, c.words, c.change); !strings.Contains(got, c.want) {
 			t.Errorf("%s %s: got %s, want %s", c.product, c.words, got, c.want)
@@ -153,7 +153,7 @@ func TestLeftOutTextConcernsTheFaultsThatItNames(t *testing.T) {
 
 func TestFiguresHaveNoCaveatAboutAFatalFaultOrAVariedDuration(t *testing.T) {
 	p := plan(listed(specs.Entry{}, timed), "timed faults=all")
-	c, r := &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Properties: p.Properties, Library: true}, &report.Report{}
+	c, r := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Library: true}, &report.Report{}
 	caveat.ApplyToFigures(t.Context(), c, r, []string{"loss"}, []string{"crash"}, "max-pause", "drift")
 	advicetest.Equal(t, "caveats", r.Caveats,
 		"[Untested: loss never fired with these parameters. SAFE assumes values that you did not give: --ttl 10s, --work 0s. The model leaves out lost responses.]")
@@ -186,7 +186,7 @@ func TestRenewalAndJobOfALease(t *testing.T) {
 	renewed := edited(timed, "--! duration WORK", "--! duration RENEW 2s \"the interval\"\n--! duration WORK", "[WORK, ", "[WORK, RENEW + ")
 	for target, want := range map[*verify.Target]string{edited(timed): "[10s  10s]", renewed: "[10s 2s ]"} {
 		p := plan(target, "timed faults=none work=10s")
-		r := caveat.Renewal(&subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Properties: p.Properties})
+		r := caveat.Renewal(&subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties})
 		advicetest.Equal(t, "lease, interval and what the job outlasts", []string{r.Lease, r.Every, p.Report().Job.Outlasts}, want)
 	}
 }
@@ -215,7 +215,7 @@ func TestInterruptedSearchForMistakesIsAWarning(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	p := plan(edited(specs.HeartbeatStarter), "faults=pause guard=fencing")
-	c, r := &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Properties: p.Properties, Ranks: p.Ranks}, &report.Report{}
+	c, r := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Ranks: p.Ranks}, &report.Report{}
 	for range 2 { // it is added once
 		caveat.AddWarnings(ctx, c, r)
 	}

@@ -75,7 +75,7 @@ func (c check) qualifyImmunity(r *report.Report) {
 // waits reports whether a fault takes effect only after a delay. If it never does, the durations
 // have made it harmless, as with a clock jump that is too small to end a lease.
 func (c check) waits(kind string) bool {
-	return c.Asked.Timed && slices.ContainsFunc(c.Model.Rules, func(r *syntax.Rule) bool {
+	return c.Request.Timed && slices.ContainsFunc(c.Model.Rules, func(r *syntax.Rule) bool {
 		return subject.IsFault(r, kind) && r.Ann.Delay != nil && c.Settings.Delay(r).Earliest.Sign() > 0
 	})
 }
@@ -166,7 +166,7 @@ func (c check) acceptsNoWrite(res *checker.Result) bool {
 // wantsNoFault reports whether the request leaves out every fault on purpose. One that lists a
 // fault with a budget of 0, as a script may, still looks like a test of that fault.
 func (c check) wantsNoFault() bool {
-	asked, _ := murphi.ParseFaultsFor(c.Model, c.Asked.Faults) // fails only if empty
+	asked, _ := murphi.ParseFaultsFor(c.Model, c.Request.Faults) // fails only if empty
 	_, off := c.Faults()
 	return len(c.Settings.Faults) == 0 && len(off) > 0 && len(asked.List) == 0
 }
@@ -222,10 +222,10 @@ func (c check) approximations(violation *checker.PropertyResult) report.CaveatLi
 
 	// A timed model gives these faults more runs than a real system has. A single jump is exact.
 	var exaggerated []string
-	if c.Asked.Timed && count["freeze"] > 0 {
+	if c.Request.Timed && count["freeze"] > 0 {
 		exaggerated = append(exaggerated, "freeze")
 	}
-	if c.Asked.Timed && count[subject.ClockJump] > 1 {
+	if c.Request.Timed && count[subject.ClockJump] > 1 {
 		exaggerated = append(exaggerated, subject.ClockJump)
 	}
 	if exaggerated == nil {

@@ -44,7 +44,7 @@ func (c check) reachedHazards(res *checker.Result) (titles []string) {
 // a crash alone, or a pause that is shorter than the lease, is not meant to reach one.
 func (c check) unreachableHazards(res *checker.Result) (all report.CaveatList) {
 	_, disabled := c.Faults()
-	triesEverything := len(disabled) == 0 && !c.Asked.Timed
+	triesEverything := len(disabled) == 0 && !c.Request.Timed
 	noRaceAnyway := !c.challenged(res) || c.clients() == 1
 	if !triesEverything || noRaceAnyway {
 		return nil

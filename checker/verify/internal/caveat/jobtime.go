@@ -12,7 +12,7 @@ import (
 // jobTimeScope returns the caveats about what the job's time includes in a timed check.
 func (c check) jobTimeScope() (all report.CaveatList) {
 	total := c.JobTime()
-	if !c.Asked.Timed || total == nil {
+	if !c.Request.Timed || total == nil {
 		return nil
 	}
 

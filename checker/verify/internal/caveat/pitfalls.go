@@ -62,15 +62,15 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 	if c.Library {
 		return pitfall.Findings{}
 	}
-	if c.Asked.Timeout > 0 { // not every caller's context has it
+	if c.Request.Timeout > 0 { // not every caller's context has it
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, c.Asked.Timeout)
+		ctx, cancel = context.WithTimeout(ctx, c.Request.Timeout)
 		defer cancel()
 	}
 
 	options := pitfall.Options{
 		Safe:       res == nil || res.Verdict == checker.Safe,
-		Timed:      c.Asked.Timed,
+		Timed:      c.Request.Timed,
 		Ranks:      c.Ranks,
 		Properties: c.Properties,
 	}

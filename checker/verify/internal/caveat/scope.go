@@ -53,7 +53,7 @@ func Scope(p *subject.Config, symmetry bool) *report.Report {
 // job describes how long the job of a timed check takes, and whether it outlasts a lease that is
 // never renewed. It returns nil if the job may take any time.
 func job(p *subject.Config) *report.Job {
-	if !p.Asked.Timed || p.JobTime() == nil {
+	if !p.Request.Timed || p.JobTime() == nil {
 		return nil
 	}
 	total := p.JobTime()
@@ -135,8 +135,8 @@ func product(p *subject.Config) *report.Product {
 
 // config returns the faults, parameters and durations of a check, as a report lists them.
 func config(p *subject.Config) report.Config {
-	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants}
-	if !p.Asked.HidesDetails {
+	c := report.Config{Ranks: p.Ranks, Invariants: p.Request.Invariants}
+	if !p.Request.HidesDetails {
 		c.Minor = relevance.MinorParams(p)
 	}
 	c.Faults, c.FaultsOff = p.Faults()
@@ -161,7 +161,7 @@ func config(p *subject.Config) report.Config {
 	c.Unbounded = endlessTokens && c.Rounds == ""
 
 	switch {
-	case p.Asked.Timed:
+	case p.Request.Timed:
 		c.Timing = "bounded"
 		c.Durations = durations(p)
 		c.Adjustments = p.Settings.DurationNotes(p.Model)
@@ -175,8 +175,8 @@ func config(p *subject.Config) report.Config {
 func fencingSetting(p *subject.Config) report.ChangedSetting {
 	flag := p.FlagOf("guard")
 	_, fixed := p.Entry.Fixed(flag)
-	chosen := fixed || p.Given(flag) || p.Asked.NoFencing || p.Fenced(p.Settings.Params)
-	if chosen && !p.Asked.GuardByFencing {
+	chosen := fixed || p.Given(flag) || p.Request.NoFencing || p.Fenced(p.Settings.Params)
+	if chosen && !p.Request.GuardByFencing {
 		return report.ChangedSetting{}
 	}
 	if guard := p.TokenGuard(); guard != "" {
@@ -241,7 +241,7 @@ func durationRole(p *subject.Config, flag string) string {
 // timing give way to the durations, and to the ways in which the search over-approximates clocks.
 func modelAssumptions(p *subject.Config) []string {
 	head := &p.Model.Head
-	if !p.Asked.Timed {
+	if !p.Request.Timed {
 		return slices.Concat(head.Assumes, head.Untimed)
 	}
 	const overApproximation = "; this over-approximation may cause a false alarm but hides no violation"

@@ -32,7 +32,7 @@ func (c check) nodes() int {
 // clients returns how many clients compete for the lock, or 0 if that is unknown or, as in a
 // proof, any number.
 func (c check) clients() int {
-	if c.Asked.Prove || !c.Model.Annotated() {
+	if c.Request.Prove || !c.Model.Annotated() {
 		return 0
 	}
 	if n, err := strconv.Atoi(c.Settings.Params[c.FlagOf("clients")]); err == nil {

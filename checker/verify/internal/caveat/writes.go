@@ -40,7 +40,7 @@ func NoteDelayLimit(config *subject.Config, r *report.Report) {
 // Its caller skips it if delays are enabled, and a timed check with the user's latency tests that
 // instead.
 func (c check) deadHoldersWrite() report.CaveatList {
-	testsLatency := c.Asked.Timed && c.Given(c.FlagOf("travel"))
+	testsLatency := c.Request.Timed && c.Given(c.FlagOf("travel"))
 	if !c.Enables("crash") || testsLatency {
 		return nil
 	}

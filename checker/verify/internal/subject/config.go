@@ -37,8 +37,8 @@ type Config struct {
 	Deadlock   checker.Deadlock
 	Ranks      bool // tokens are stored only by their order
 
-	Asked   request.Request   // with the product's options translated into flags
-	Variant map[string]string // the parameters that Asked.Variant sets
+	Request request.Request   // with the product's options translated into flags
+	Variant map[string]string // the parameters that Request.Variant sets
 	// Used lists the flags that something other than the search reads, such as a loop model.
 	Used []string
 	// Implied says that the user gave only requirements on availability. The model is then
@@ -65,7 +65,7 @@ func SingleFaults(r *request.Request) (all []SingleFault) {
 }
 
 // SingleFaults returns the single faults of the request.
-func (c *Config) SingleFaults() []SingleFault { return SingleFaults(&c.Asked) }
+func (c *Config) SingleFaults() []SingleFault { return SingleFaults(&c.Request) }
 
 // FlagOf is [roles.Flag] for the check's model.
 func (c *Config) FlagOf(role string) string { return roles.Flag(c.Model, role) }
@@ -96,14 +96,14 @@ func (c *Config) DurationOf(flag string) (murphi.DurationSetting, bool) {
 // Given reports whether the request sets a parameter or duration. A [SingleFault] counts as
 // setting the durations that bound it.
 func (c *Config) Given(flag string) bool {
-	_, ok := c.Asked.Params[flag]
+	_, ok := c.Request.Params[flag]
 	return ok || slices.ContainsFunc(c.SingleFaults(), func(f SingleFault) bool { return c.Sizes(flag, f.Kind) })
 }
 
 // AsGiven returns the formula that the request gives for a duration, such as "2*ttl", or else the
 // duration's value.
 func (c *Config) AsGiven(d murphi.DurationSetting) string {
-	text, given := c.Asked.Params[d.Flag]
+	text, given := c.Request.Params[d.Flag]
 	if given && IsFormula(d, text) {
 		return text
 	}
@@ -163,10 +163,10 @@ func (c *Config) describeFault(budget murphi.FaultBudget) report.Fault {
 		fault.Budget = new(budget.Max)
 	}
 	length, bounded := c.DurationOf(c.BoundFlag(budget.Kind))
-	if bounded && c.Asked.Timed {
+	if bounded && c.Request.Timed {
 		fault.Length = length.Text
 	}
-	if !c.Asked.Timed {
+	if !c.Request.Timed {
 		fault.IgnoredBound = c.givenBound(budget.Kind)
 	}
 
@@ -184,7 +184,7 @@ func (c *Config) describeFault(budget murphi.FaultBudget) report.Fault {
 
 // givenBound returns the request's bound on a kind of fault, such as "--max-jump 1s", or "".
 func (c *Config) givenBound(kind string) string {
-	if len(c.Asked.Params) == 0 {
+	if len(c.Request.Params) == 0 {
 		return ""
 	}
 	for _, flag := range SizeFlags(c.Model, kind) {
@@ -300,8 +300,8 @@ func (c *Config) Interruption(ctx context.Context) *checker.Limit {
 		return &checker.Limit{Kind: checker.LimitInterrupt, Depth: -1}
 	}
 	l := &checker.Limit{Kind: checker.LimitTime, Depth: -1}
-	if c.Asked.Timeout > 0 {
-		l.Value = c.Asked.Timeout.String()
+	if c.Request.Timeout > 0 {
+		l.Value = c.Request.Timeout.String()
 	}
 	return l
 }

@@ -104,7 +104,7 @@ func (c *Config) Catalogued() bool { return c.Library || c.Model.Head.BasedOn !=
 // restricted.
 func (c *Config) Restrictions(params map[string]string) (active []specs.Restriction) {
 	for _, r := range c.Entry.RestrictedBy {
-		replacedByDurations := r.Untimed && c.Asked.Timed
+		replacedByDurations := r.Untimed && c.Request.Timed
 		concernsCheck := r.Faults == nil || slices.ContainsFunc(r.Faults, c.Enables)
 		if Includes(params, r.Params) && concernsCheck && !replacedByDurations {
 			active = append(active, r)

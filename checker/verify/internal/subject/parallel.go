@@ -11,8 +11,8 @@ import (
 // keeps only one core busy, so independent ones run side by side. Under a memory limit of the
 // user's they run in turn, because each search may use all of it.
 func Map[T, R any](c *Config, items []T, f func(T) R) []R {
-	workers := cmp.Or(int(c.Asked.Workers), runtime.GOMAXPROCS(0))
-	if c.Asked.Memory > 0 {
+	workers := cmp.Or(int(c.Request.Workers), runtime.GOMAXPROCS(0))
+	if c.Request.Memory > 0 {
 		workers = 1
 	}
 

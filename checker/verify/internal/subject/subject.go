@@ -97,7 +97,7 @@ type Change struct {
 // WithFaults returns the change to exactly these faults. The sizes that flags such as --pause
 // give are kept, but not their faults.
 func WithFaults(c *Config, list string) Change {
-	change := Change{Faults: list, Timed: c.Asked.Timed, Durations: map[string]string{}}
+	change := Change{Faults: list, Timed: c.Request.Timed, Durations: map[string]string{}}
 	for _, f := range c.SingleFaults() {
 		for _, flag := range SizeFlags(c.Model, f.Kind) {
 			change.Durations[flag] = f.Length

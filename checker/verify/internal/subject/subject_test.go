@@ -71,7 +71,7 @@ func config(t *testing.T, text string, req request.Request) *subject.Config {
 	if diags = append(diags, murphi.Check(m, murphi.CheckOptions{})...); diags.HasErrors() {
 		t.Fatal(diags)
 	}
-	return &subject.Config{Model: m, Entry: subject.Describe(m, specs.Entry{}), Settings: settings, Asked: req, Defaults: map[string]string{"guard": "none", "workload": "blind"}}
+	return &subject.Config{Model: m, Entry: subject.Describe(m, specs.Entry{}), Settings: settings, Request: req, Defaults: map[string]string{"guard": "none", "workload": "blind"}}
 }
 
 func equal(t *testing.T, what string, got any, want string) {
@@ -216,7 +216,7 @@ func TestInterruption(t *testing.T) {
 	late, cancel := context.WithTimeout(t.Context(), 0)
 	defer cancel()
 	for timeout, value := range map[time.Duration]string{0: "", time.Minute: "1m0s"} {
-		if c.Asked.Timeout = timeout; *c.Interruption(late) != (checker.Limit{Kind: checker.LimitTime, Value: value, Depth: -1}) {
+		if c.Request.Timeout = timeout; *c.Interruption(late) != (checker.Limit{Kind: checker.LimitTime, Value: value, Depth: -1}) {
 			t.Errorf("after a timeout of %v: %v", timeout, c.Interruption(late))
 		}
 	}
@@ -227,7 +227,7 @@ func TestInterruption(t *testing.T) {
 
 func TestMap(t *testing.T) {
 	c := &subject.Config{}
-	c.Asked.Workers = 3
+	c.Request.Workers = 3
 	for n, want := range []string{"[]", "[1]", "[1 4]", "[1 4 9]", "[1 4 9 16]"} {
 		equal(t, "squares", subject.Map(c, []int{1, 2, 3, 4}[:n], func(i int) int { return i * i }), want)
 	}

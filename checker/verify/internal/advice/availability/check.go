@@ -36,7 +36,7 @@ func requirements(r *request.Request) []requirement {
 // Uses returns the flags and options that the loops of the check's requirements depend on. They must
 // not be reported as having no effect, even if the check of safety ignores them.
 func Uses(c *subject.Config) (flags []string) {
-	for _, q := range requirements(&c.Asked) {
+	for _, q := range requirements(&c.Request) {
 		s, _ := q.setup(c) // see Validate
 		flags = append(flags, s.uses...)
 	}
@@ -45,17 +45,17 @@ func Uses(c *subject.Config) (flags []string) {
 
 // Validate returns the first requirement that cannot be decided for a lock, and why.
 func Validate(c *subject.Config) (flag, value string, err error) {
-	if kind := c.Asked.OutageKind; kind != "" {
+	if kind := c.Request.OutageKind; kind != "" {
 		known := kind == "all" || slices.Contains(report.OutageKinds(), report.OutageKind(kind))
 		if !known {
 			return "outage-kind", kind, errors.New("--outage-kind: want fail, hang, silent, lost-response or all")
 		}
-		if c.Asked.Outage == "" {
+		if c.Request.Outage == "" {
 			return "outage-kind", kind, errors.New("--outage-kind needs the length of the outage, such as --outage 10s")
 		}
 	}
 
-	for _, q := range requirements(&c.Asked) {
+	for _, q := range requirements(&c.Request) {
 		if err := q.validate(c); err != nil {
 			return q.flag, q.value, fmt.Errorf("--%s: %w", q.flag, err)
 		}
@@ -139,7 +139,7 @@ func LoopOf(c subject.Check, r *report.Report) (subject.Check, bool) {
 	if len(r.Requirements) > 0 {
 		figures = cmp.Or(r.Requirements[0].Availability, figures)
 	}
-	for _, q := range requirements(&c.Asked) {
+	for _, q := range requirements(&c.Request) {
 		if s, err := q.model(c.Config, figures); err == nil && path.Base(s.file) == r.Model.File {
 			loop, err := q.loop(c, s)
 			return loop, err == nil
@@ -170,7 +170,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 	lock := c.Report(nil)
 	var decided []report.Requirement
 	var conditions report.CaveatList
-	for _, q := range requirements(&c.Asked) {
+	for _, q := range requirements(&c.Request) {
 		loop, assumes, err := q.check(ctx, c, figures, confirmed)
 		if err != nil {
 			return nil, err
@@ -178,7 +178,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 		attributeToLock(loop, lock)
 		reports = append(reports, loop)
 
-		result := q.result(&c.Asked, loop.Result.Verdict, figures)
+		result := q.result(&c.Request, loop.Result.Verdict, figures)
 		decided = append(decided, result)
 		if assumes != "" {
 			conditions = append(conditions, precondition(fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes)))
@@ -190,7 +190,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 	r.Command = lock.Command
 	r.Config.Fencing = lock.Config.Fencing
 	r.Requirements = decided
-	if c.Asked.MaxFailover != "" {
+	if c.Request.MaxFailover != "" {
 		r.Assumptions = append(r.Assumptions, stepAssumptions(figures)...)
 		r.OtherConditions = append(r.OtherConditions, takeoverConditions(figures)...)
 	}
@@ -277,8 +277,8 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 		return nil, "", err
 	}
 
-	effort := subject.Effort{First: c.Asked.First}
-	if s.file == "loop/deadline.murphi" && !hasOwnLimit(&c.Asked) {
+	effort := subject.Effort{First: c.Request.First}
+	if s.file == "loop/deadline.murphi" && !hasOwnLimit(&c.Request) {
 		effort.States = verdictZones
 	}
 	res, err := loop.Search(ctx, effort)

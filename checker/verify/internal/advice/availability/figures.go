@@ -101,7 +101,7 @@ func (v *Survey) Outcome() (limit *checker.Limit, err error) {
 	}
 
 	// Our own budget means nothing to the user, so name what exhausts it: thousands of retries.
-	budgetRanOut := limit != nil && v.ctx.Err() == nil && !hasOwnLimit(&v.lock.Asked)
+	budgetRanOut := limit != nil && v.ctx.Err() == nil && !hasOwnLimit(&v.lock.Request)
 	if budgetRanOut {
 		limit = report.Undecided("the lease is too long for the interval between retries or polls")
 	}
@@ -207,7 +207,7 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 
 // AddFailover adds the takeover times of a product to a.
 func (v *Survey) AddFailover(a *report.Availability, p *Product) {
-	if reason := v.lock.Asked.NoTakeoverTime; reason != "" {
+	if reason := v.lock.Request.NoTakeoverTime; reason != "" {
 		setUnknown(a, errors.New(reason))
 		return
 	}
@@ -281,11 +281,11 @@ func (p *Product) claim(r request.Request, violated bool) report.Claim {
 		property = keepsLock
 	}
 
-	r.Variant = p.config.Asked.Variant
-	r.Params = p.config.Asked.Params
-	r.LoopOptions = p.config.Asked.LoopOptions
+	r.Variant = p.config.Request.Variant
+	r.Params = p.config.Request.Params
+	r.LoopOptions = p.config.Request.LoopOptions
 	if property == failsOver && p.step > 0 {
-		r.ClockJump = p.config.Asked.ClockJump
+		r.ClockJump = p.config.Request.ClockJump
 		if r.ClockJump == "" { // Params has the size
 			r.Faults = subject.ClockJump
 		}

@@ -73,7 +73,7 @@ func TakeoverOf(c *subject.Config) (*Product, error) {
 func productWithoutLoops(c *subject.Config) (*Product, error) {
 	options := subject.Merged(c.Entry.Takeover.Options, nil)
 	for _, name := range slices.Sorted(maps.Keys(options)) {
-		value := c.Asked.LoopOptions[name]
+		value := c.Request.LoopOptions[name]
 		if value == productoptions.Unknown {
 			return nil, unreadable(name)
 		}
@@ -104,11 +104,11 @@ func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 	}
 
 	options := subject.Merged(g.Options, nil)
-	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
+	for _, name := range slices.Sorted(maps.Keys(c.Request.LoopOptions)) {
 		if failoverOnly && slices.Contains(g.OutageOnly, name) {
 			continue
 		}
-		value := c.Asked.LoopOptions[name]
+		value := c.Request.LoopOptions[name]
 		switch {
 		case value == productoptions.Unknown:
 			return nil, unreadable(name)
@@ -226,7 +226,7 @@ func (p *Product) evaluate() error {
 // holds reports whether the product's options and parameters meet a condition.
 func (p *Product) holds(c condition) bool {
 	value := func(name string) string {
-		return cmp.Or(p.options[name], p.settings.Params[name], p.config.Asked.LoopOptions[name])
+		return cmp.Or(p.options[name], p.settings.Params[name], p.config.Request.LoopOptions[name])
 	}
 	for name, wanted := range c.When {
 		if value(name) != wanted {

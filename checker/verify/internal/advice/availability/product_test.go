@@ -41,7 +41,7 @@ func configured(t *testing.T, name string, given map[string]string) (*Product, e
 	if invalid != nil {
 		t.Fatalf("%s: %v", name, invalid)
 	}
-	c.Asked.LoopOptions = translated.LoopOptions
+	c.Request.LoopOptions = translated.LoopOptions
 	params := subject.Merged(subject.Merged(e.Params, e.Durations), translated.Flags())
 	if refused := options.ApplyLimits(c.Model, e.Limits, params); refused != nil {
 		return nil, errInvalid

@@ -34,7 +34,7 @@ func TestUnknownTakeoverMeetsNoRequirement(t *testing.T) {
 func TestOptionCanMakeATakeoverUnknown(t *testing.T) {
 	for lockType, known := range map[string]bool{"spin_lock": true, "pub_sub_lock": false, "unknown": false} {
 		c := configOf(t, "spring-redis")
-		c.Asked.LoopOptions = map[string]string{"redisLockType": lockType}
+		c.Request.LoopOptions = map[string]string{"redisLockType": lockType}
 		p, err := TakeoverOf(c)
 		if err != nil {
 			t.Fatal(err)

@@ -101,7 +101,7 @@ func (p *Product) improves(w, bound specs.Wait) bool {
 	if err != nil {
 		return true
 	}
-	boundSuffices := boundLength <= durationOrZero(p.config.Asked.MaxFailover)
+	boundSuffices := boundLength <= durationOrZero(p.config.Request.MaxFailover)
 	return length < boundLength && !boundSuffices
 }
 

@@ -175,7 +175,7 @@ func (m *member) safetyProblems(ctx context.Context, c Plan) (all []report.Probl
 func (m *member) splitFaults(c Plan) (demands []demand, others []string) {
 	for _, f := range c.Settings.Faults {
 		kind := report.ProblemKind(f.Kind)
-		hasLength := c.Asked.Timed && c.BoundFlag(f.Kind) != ""
+		hasLength := c.Request.Timed && c.BoundFlag(f.Kind) != ""
 		if hasLength && (kind == report.ProblemPause || kind == report.ProblemDelay) {
 			demands = append(demands, demand{kind, c.BoundFlag(f.Kind)})
 		} else {
@@ -203,7 +203,7 @@ func (m *member) exceeds(ctx context.Context, c Plan, d demand, without []demand
 	}
 
 	p := report.Problem{Kind: d.kind, Limit: limit.FirstUnsafe, Required: c.Values()[d.flag]}
-	if c.Asked.Timed && conditions != nil { // isolate drops the faults of an untimed check
+	if c.Request.Timed && conditions != nil { // isolate drops the faults of an untimed check
 		p.Condition = "together with " + phrase.And(conditions)
 	}
 	for _, source := range m.latestFirst() {
@@ -219,7 +219,7 @@ func (m *member) exceeds(ctx context.Context, c Plan, d demand, without []demand
 // The length at which it fails is then that of d alone.
 func isolate(c Plan, d demand, without []demand) (subject.Check, bool) {
 	timed := c.Check
-	if !c.Asked.Timed { // its only demand is the work, which can outlast the lease without a fault
+	if !c.Request.Timed { // its only demand is the work, which can outlast the lease without a fault
 		if !slices.Contains(c.Used, d.flag) {
 			return subject.Check{}, false
 		}

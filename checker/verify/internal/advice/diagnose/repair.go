@@ -210,7 +210,7 @@ func (m *member) finishRepair(ctx context.Context, p patch, plan Plan, t *report
 	advice := recommendationOf(t)
 	durationsAreFine := advice == nil || advice.Keep
 	switch {
-	case !plan.Asked.Timed && durationsAreFine:
+	case !plan.Request.Timed && durationsAreFine:
 		return p, untimed
 	case t == nil || t.Limit != nil:
 		return p, undecided(ctx)

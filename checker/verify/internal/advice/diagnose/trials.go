@@ -208,7 +208,7 @@ func outlasts(survey *availability.Survey, c Plan, outage time.Duration) bool {
 	if err != nil {
 		return false
 	}
-	for _, kind := range availability.Kinds(&c.Asked) {
+	for _, kind := range availability.Kinds(&c.Request) {
 		if survey.Outlasts(product, outage, kind) != sweep.Safe {
 			return false
 		}

@@ -24,7 +24,7 @@ func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEff
 
 	size := params{flag: strconv.Itoa(clients + 1)}
 	flags := phrase.Flags(size)
-	larger, err := check.With(subject.Change{Task: flags, Params: size, Safety: true, Probe: true, Advisory: true, OnlyHarms: !check.Asked.Timed})
+	larger, err := check.With(subject.Change{Task: flags, Params: size, Safety: true, Probe: true, Advisory: true, OnlyHarms: !check.Request.Timed})
 	if err != nil { // the model allows no more clients
 		return nil, nil
 	}
@@ -45,7 +45,7 @@ func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEff
 }
 
 func extraClientLimit(check subject.Check) int64 {
-	if check.Asked.Timed {
+	if check.Request.Timed {
 		return probe.ExtraClientStates / probe.ZoneCost
 	}
 	return probe.ExtraClientStates
@@ -56,5 +56,5 @@ func extraClientLimit(check subject.Check) int64 {
 // model may have such a race too. A proof covers any number.
 func MayNeedExtraClient(check subject.Check) bool {
 	hasQueue := slices.ContainsFunc(check.Model.Vars, func(v *syntax.VarDecl) bool { return v.Role == "queue" })
-	return (hasQueue || !check.Library) && !check.Asked.Prove
+	return (hasQueue || !check.Library) && !check.Request.Prove
 }

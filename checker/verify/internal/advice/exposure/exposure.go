@@ -31,11 +31,11 @@ func OfSafe(ctx context.Context, check subject.Check) (*report.Exposure, error) 
 	e.CrossResource = t.crossResource(ctx)
 	e.BothAct = t.bothAct(ctx)
 	e.Faults = append(t.otherFaults(ctx), t.unmodelled()...)
-	if check.Asked.Prove {
+	if check.Request.Prove {
 		t.clearHarmsOfOwnFaults(ctx, e.Faults)
 	}
 
-	if !check.Asked.ShortAdvice {
+	if !check.Request.ShortAdvice {
 		t.fenceReads(ctx, e.Reading, nil)
 	}
 	return e, t.err
@@ -62,7 +62,7 @@ func AddFix(ctx context.Context, p subject.Check, e *report.Exposure) error {
 // OfUnsafe finds the fix of a violation, and what that leaves. The check must have properties.
 func OfUnsafe(ctx context.Context, check subject.Check, repairs *repair.Search) (e *report.Exposure, err error) {
 	t := newTable(check, checkBudget)
-	t.onlyHarms = check.Asked.ShortAdvice
+	t.onlyHarms = check.Request.ShortAdvice
 
 	e = newExposure(check)
 	t.recordBug(repairs.Fix(ctx, e))
@@ -194,7 +194,7 @@ func (t *table) tryFix(ctx context.Context, e *report.Exposure) {
 	fix.Introduces = t.introduced(ctx, effects, fixesSevere)
 
 	// A short result shows only the faults, and only beside the fix of a severe violation.
-	short := t.check.Asked.ShortAdvice && t.budget != thoroughBudget
+	short := t.check.Request.ShortAdvice && t.budget != thoroughBudget
 	if short && !fixesSevere {
 		return
 	}
@@ -255,7 +255,7 @@ func newTable(check subject.Check, b budget) *table {
 func newExposure(check subject.Check) *report.Exposure {
 	e := &report.Exposure{
 		Property: check.Properties[0],
-		Timed:    check.Asked.Timed,
+		Timed:    check.Request.Timed,
 		NoToken:  check.FencingGuard() == "",
 		Fenced:   check.Fenced(check.Settings.Params),
 	}

@@ -30,7 +30,7 @@ func (t *table) otherFaults(ctx context.Context) []report.FaultEffect {
 	// With that coverage, the searches beside the check's pauses have included the durations. One may
 	// have been too large, which matters only if the output says that a fault does no harm.
 	someBreak := len(report.WithOutcome(effects, report.Breaks)) > 0
-	listsOnlyHarms := t.check.Asked.ShortAdvice && someBreak
+	listsOnlyHarms := t.check.Request.ShortAdvice && someBreak
 	if covered && listsOnlyHarms {
 		return effects
 	}
@@ -41,7 +41,7 @@ func (t *table) otherFaults(ctx context.Context) []report.FaultEffect {
 // durations first. covered says that the check's own faults stand for any durations.
 func (t *table) defersDurations(covered bool) bool {
 	check := t.check
-	if check.Asked.Timed || !t.guarded(nil) {
+	if check.Request.Timed || !t.guarded(nil) {
 		return false
 	}
 
@@ -49,7 +49,7 @@ func (t *table) defersDurations(covered bool) bool {
 	if check.Library {
 		// Without that coverage, a guard does not make up for the durations: enough delayed messages
 		// outlast Chubby's lock-delay. JSON version 2 gives every outcome, so it is always exact.
-		return covered && check.Asked.ShortAdvice && slices.ContainsFunc(check.Settings.Durations, given)
+		return covered && check.Request.ShortAdvice && slices.ContainsFunc(check.Settings.Durations, given)
 	}
 
 	// A user's model needs a timed search, which is too large for every combination of faults.

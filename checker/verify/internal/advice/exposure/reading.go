@@ -109,8 +109,8 @@ func (t *table) reading(ctx context.Context, repair params, extraFaults []string
 	shownBy := strings.TrimSpace("--" + workload + " rmw " + effect.Flags)
 
 	// The workload selects its property only if neither the request nor the catalogue lists others.
-	listsProperties := len(check.Asked.Properties) > 0 || len(check.Entry.Properties) > 0
-	if listsProperties && !slices.Contains(check.Asked.Properties, "all") {
+	listsProperties := len(check.Request.Properties) > 0 || len(check.Entry.Properties) > 0
+	if listsProperties && !slices.Contains(check.Request.Properties, "all") {
 		shownBy += " --property " + lostUpdate
 	}
 	return &report.ReadingJob{Outcome: effect.Outcome, Fault: effect.Kind, Claim: effect.Claim, ShownBy: shownBy}
@@ -156,7 +156,7 @@ func (t *table) firstHarm(ctx context.Context, changed params, property string, 
 
 	for _, kind := range extraFaults {
 		// A timed check has tried its own faults only at their given lengths.
-		knownHarmless := t.check.Enables(kind) && !t.check.Asked.Timed && result.Outcome == report.Harmless
+		knownHarmless := t.check.Enables(kind) && !t.check.Request.Timed && result.Outcome == report.Harmless
 		if knownHarmless || !slices.Contains(t.check.Model.FaultKinds(), kind) {
 			continue
 		}
@@ -180,7 +180,7 @@ func (t *table) firstHarm(ctx context.Context, changed params, property string, 
 // the duration that says so.
 func (t *table) withExtraFault(kind string, repair params) (change subject.Change, lengthFlag string) {
 	change = t.withFault(kind, nil)
-	wantsLongPause := kind == "pause" && t.check.Asked.Timed && t.guarded(repair)
+	wantsLongPause := kind == "pause" && t.check.Request.Timed && t.guarded(repair)
 	lease, hasLease := t.check.Duration("lease")
 	lengthFlag = t.check.BoundFlag(kind)
 	if !wantsLongPause || !hasLease || lengthFlag == "" {

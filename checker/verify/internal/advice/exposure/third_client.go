@@ -23,7 +23,7 @@ func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Repo
 
 	size := params{check.FlagOf("clients"): "3"}
 	three := subject.Change{Task: phrase.Flags(size), Params: size, Properties: propertiesAboutData(check), Safety: true, Advisory: true}
-	three.OnlyHarms = !check.Asked.Timed && check.Library // a user's timers may allow runs that its untimed form lacks
+	three.OnlyHarms = !check.Request.Timed && check.Library // a user's timers may allow runs that its untimed form lacks
 	s := &lossSearch{check: check}
 	loss := s.find(ctx, three)
 	if loss == nil && s.cutBy != nil {
@@ -65,7 +65,7 @@ func (s *lossSearch) find(ctx context.Context, three subject.Change) *report.Rep
 		}
 	}
 
-	if !s.check.Asked.Timed {
+	if !s.check.Request.Timed {
 		return nil
 	}
 	suspects, isSuspected := s.suspicion(ctx, three)
@@ -150,7 +150,7 @@ func (s *lossSearch) run(ctx context.Context, change subject.Change, states int6
 
 // withOnly restricts a change to one of the check's faults. A timed search can afford that only once.
 func withOnly(check subject.Check, change subject.Change, fault murphi.FaultBudget) subject.Change {
-	if check.Asked.Timed {
+	if check.Request.Timed {
 		change.Timed = true // this drops --pause and --delay
 		fault.Max = 1
 		if length, isBounded := check.DurationOf(limits.SizeOf(check, fault.Kind)); isBounded {

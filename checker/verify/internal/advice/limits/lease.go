@@ -179,7 +179,7 @@ func adjustable(p subject.Check, flag string) bool {
 // Redisson's leaseTime, for example, also turns renewal off. Of several such options it takes the
 // one that implies most, and without any it returns the flag itself.
 func OptionFor(p subject.Check, flag string) specs.Option {
-	current := subject.Merged(subject.Merged(p.Values(), p.Entry.Durations), p.Asked.Params) // with formulas as written
+	current := subject.Merged(subject.Merged(p.Values(), p.Entry.Durations), p.Request.Params) // with formulas as written
 	best := specs.Option{Name: flag, Flag: flag}
 	mostImplied := -1
 	for _, option := range p.Entry.Options() {

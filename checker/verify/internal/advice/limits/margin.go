@@ -82,7 +82,7 @@ const quickMarginBudget, marginBudget = 2_000_000, 40_000_000
 
 // AddMargin sets r.Margin to the longest pause or delay, or else the largest clock jump, that a timed check tolerates.
 func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
-	if !p.Asked.Timed || r.Result.Verdict == checker.Incomplete || ctx.Err() != nil {
+	if !p.Request.Timed || r.Result.Verdict == checker.Incomplete || ctx.Err() != nil {
 		return nil
 	}
 	d, fault, ok := marginFault(p, r)
@@ -136,7 +136,7 @@ func marginDuration(p subject.Check) (murphi.DurationSetting, bool) {
 // searchMargin fills in m by bisection, given the verdict at d's own value.
 func searchMargin(ctx context.Context, p subject.Check, m *report.Margin, d murphi.DurationSetting, verdict checker.Verdict) error {
 	budget := int64(marginBudget)
-	if p.Asked.Quick {
+	if p.Request.Quick {
 		budget = quickMarginBudget
 	}
 	o, err := newOracle(ctx, p, budget, "margin")
@@ -179,7 +179,7 @@ func searchMargin(ctx context.Context, p subject.Check, m *report.Margin, d murp
 
 // AddWorkLimit sets r.Work for a timed SAFE that depends on how long the work takes.
 func AddWorkLimit(ctx context.Context, p subject.Check, r *report.Report) error {
-	timedSafe := p.Asked.Timed && r.Result.Verdict == checker.Safe
+	timedSafe := p.Request.Timed && r.Result.Verdict == checker.Safe
 	if !timedSafe || ctx.Err() != nil {
 		return nil
 	}

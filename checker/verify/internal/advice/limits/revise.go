@@ -17,7 +17,7 @@ import (
 // --delay, plus one partition if that is set. Default faults do not count. key is for [survey.cached].
 func (s *survey) withRequestedFaults(partition bool) (key string, change subject.Change) {
 	faults := murphi.FaultSet{Mode: murphi.FaultsListed}
-	if s.check.Asked.Faults != "" || s.check.SingleFaults() != nil {
+	if s.check.Request.Faults != "" || s.check.SingleFaults() != nil {
 		faults.List = s.check.Settings.Faults
 	}
 	if partition {

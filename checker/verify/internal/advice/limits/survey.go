@@ -213,7 +213,7 @@ func noMargin(m *report.Margin) bool {
 // or of given durations; text then uses [Enough].
 func AddSingleLimit(ctx context.Context, p subject.Check, r *report.Report) (err error) {
 	margin := cmp.Or(r.Bounded, r).Margin
-	untimedUnsafe := !p.Asked.Timed && r.Result.Verdict == checker.Unsafe
+	untimedUnsafe := !p.Request.Timed && r.Result.Verdict == checker.Unsafe
 	hasRealDurations := r.Product != nil || r.Bounded != nil
 
 	var kind string
@@ -229,7 +229,7 @@ func AddSingleLimit(ctx context.Context, p subject.Check, r *report.Report) (err
 	// Text omits it beside a run without that fault: it would suggest that a shorter one helps.
 	violation := r.Violation()
 	isKind := func(s checker.Step) bool { return s.Fault == kind }
-	omitted := p.Asked.ShortAdvice && violation != nil && (untimedUnsafe || !slices.ContainsFunc(violation.Trace.Steps, isKind))
+	omitted := p.Request.ShortAdvice && violation != nil && (untimedUnsafe || !slices.ContainsFunc(violation.Trace.Steps, isKind))
 	if !omitted {
 		r.Single, err = singleLimit(ctx, p, kind)
 	}

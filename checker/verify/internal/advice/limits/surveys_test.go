@@ -65,7 +65,7 @@ func TestOptionChangesNothingButItsFlag(t *testing.T) {
 	} {
 		target := advicetest.Library(c.product)
 		p := plan(target, "", c.words)
-		check := subject.Check{Config: &subject.Config{Model: p.Model, Settings: p.Settings, Asked: p.Request, Entry: *target.Entry}}
+		check := subject.Check{Config: &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Entry: *target.Entry}}
 		equal(t, fmt.Sprint(c), limits.OptionFor(check, c.flag).Name, c.want)
 	}
 }

@@ -33,7 +33,7 @@ type Survey struct {
 // figure, except the one of --pause or --delay, which the survey adds where it needs it.
 func NewSurvey(ctx context.Context, p subject.Check) *Survey {
 	s := newSurvey(ctx, p, unlimited)
-	if p.Asked.Faults != "" {
+	if p.Request.Faults != "" {
 		s.background.List = slices.DeleteFunc(slices.Clone(p.Settings.Faults), func(b murphi.FaultBudget) bool {
 			return slices.ContainsFunc(p.SingleFaults(), func(f subject.SingleFault) bool { return f.Kind == b.Kind })
 		})
@@ -330,7 +330,7 @@ func (s *toleranceSurvey) addLimit(f sizedFault, during []string) error {
 	limit := o.limitOf(f.kind, size.Flag)
 	limit.Partition = during != nil
 	enabled := slices.ContainsFunc(c.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == f.kind })
-	if c.Asked.Faults != "" && enabled { // the user's budget applies, as in pause=2
+	if c.Request.Faults != "" && enabled { // the user's budget applies, as in pause=2
 		limit.Faults = faultList(o.Check)
 	}
 

@@ -46,7 +46,7 @@ func newEvaluator(ctx context.Context, check subject.Check, survey *limits.Surve
 		before: present,
 		safety: survey,
 		loops:  availability.NewSurvey(ctx, check),
-		kinds:  availability.Kinds(&check.Asked),
+		kinds:  availability.Kinds(&check.Request),
 		safe:   map[string]sweep.Answer{},
 	}
 	e.setHeadroom(true)
@@ -72,7 +72,7 @@ func newEvaluator(ctx context.Context, check subject.Check, survey *limits.Surve
 // only meet them. It forgets the cached results.
 func (e *evaluator) setHeadroom(on bool) {
 	e.headroom = big.NewRat(1, 1)
-	e.outage = parseDuration(e.lock.Asked.Outage)
+	e.outage = parseDuration(e.lock.Request.Outage)
 	if on {
 		e.headroom = big.NewRat(100+report.HeadroomPercent, 100)
 		e.outage = subject.WithHeadroom(e.outage)
@@ -149,11 +149,11 @@ func (e *evaluator) productOutlasts(p *availability.Product) sweep.Answer {
 
 // failsOver tests that another client takes over within --max-failover, if that is given.
 func (e *evaluator) failsOver(c choice) sweep.Answer {
-	if e.lock.Asked.MaxFailover == "" {
+	if e.lock.Request.MaxFailover == "" {
 		return sweep.Safe
 	}
 	settings := e.trial(c)
-	return e.loops.FailsOver(cmp.Or(settings.product, settings.takeover), parseDuration(e.lock.Asked.MaxFailover))
+	return e.loops.FailsOver(cmp.Or(settings.product, settings.takeover), parseDuration(e.lock.Request.MaxFailover))
 }
 
 // isSafe is [evaluator.decideSafety] with a cache.

@@ -68,7 +68,7 @@ func addAvailabilityFigures(e *evaluator, chosen choice, r *report.Recommendatio
 		if !r.Keep {
 			r.Availability = e.loops.Figures(settings.product)
 		}
-		r.Risks = availability.Risks(r.Availability, &e.lock.Asked)
+		r.Risks = availability.Risks(r.Availability, &e.lock.Request)
 	case settings.takeover != nil:
 		r.Availability = &report.Availability{Gap: before.Gap, NeverRenews: before.NeverRenews}
 		e.loops.AddFailover(r.Availability, settings.takeover)

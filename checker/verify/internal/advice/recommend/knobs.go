@@ -64,7 +64,7 @@ func newKnobs(check subject.Check) *knobs {
 	k := &knobs{lock: check, tuning: availability.TuningOf(check.Entry.Name), trials: map[choice]trial{}}
 	if product, err := availability.ProductOf(check.Config); err == nil {
 		k.product = product
-		k.enabled = product.Needs(availability.Kinds(&check.Asked))
+		k.enabled = product.Needs(availability.Kinds(&check.Request))
 	} else if takeover, err := availability.TakeoverOf(check.Config); err == nil {
 		k.takeover = takeover
 	}
@@ -203,7 +203,7 @@ func (k *knobs) change(option *knob, to time.Duration) report.OptionChange {
 
 // varied names the options that the search may change for the requirements.
 func (k *knobs) varied() []string {
-	asked := &k.lock.Asked
+	asked := &k.lock.Request
 	names := []string{k.lease.Name}
 	if k.deadline != nil && asked.HasRequirements() {
 		names = append(names, k.deadline.Name)
@@ -222,10 +222,10 @@ func (k *knobs) varied() []string {
 func (k *knobs) fixed() (names []string) {
 	loops := cmp.Or(k.product, k.takeover)
 	var used []string
-	if k.lock.Asked.Outage != "" {
+	if k.lock.Request.Outage != "" {
 		used = append(used, k.product.Uses(true)...)
 	}
-	if k.lock.Asked.MaxFailover != "" {
+	if k.lock.Request.MaxFailover != "" {
 		used = append(used, loops.Uses(false)...)
 	}
 

@@ -27,11 +27,11 @@ func Add(ctx context.Context, check subject.Check, survey *limits.Survey, t *rep
 	// Without a requirement, recommend settings only if the present ones are unsafe.
 	unsafeInPartition := availability.TuningOf(check.Entry.Name).Partition && slices.Contains(t.NeedLongerLease, "partition")
 	wantsLease := t.HasLease && (asked || t.Unsafe || unsafeInPartition)
-	if !wantsLease && !check.Asked.HasRequirements() {
+	if !wantsLease && !check.Request.HasRequirements() {
 		return nil
 	}
 
-	if check.Asked.MaxFailover != "" && t.Availability.Gap != "" { // the product's loops are not modelled
+	if check.Request.MaxFailover != "" && t.Availability.Gap != "" { // the product's loops are not modelled
 		leaseBoundsFailover := t.HasLease && t.Availability.Longest != ""
 		if !leaseBoundsFailover {
 			t.Recommendation = withoutSearch(check, t.Availability)
@@ -108,7 +108,7 @@ func addAlternatives(e *evaluator, r *report.Recommendation) {
 // withoutSearch answers --max-failover for a lock whose failover time no lease bounds. There is
 // nothing to tune, so the present settings either meet the requirement or none do.
 func withoutSearch(check subject.Check, present *report.Availability) *report.Recommendation {
-	r := &report.Recommendation{MaxFailover: check.Asked.MaxFailover, RecommendationDetails: &report.RecommendationDetails{}}
+	r := &report.Recommendation{MaxFailover: check.Request.MaxFailover, RecommendationDetails: &report.RecommendationDetails{}}
 	r.Keep = present.Longest != "" && parseDuration(present.Longest) <= parseDuration(r.MaxFailover)
 	if !r.Keep {
 		r.Obstacle = "no lease bounds the takeover: " + present.FailoverText()
@@ -124,7 +124,7 @@ func isAsked(r *report.Recommendation) bool {
 // untestedOption returns a given option with a value that the model does not cover, if there is one.
 func untestedOption(c subject.Check) (name, value string) {
 	for _, o := range c.Entry.Options() {
-		if value := c.Asked.LoopOptions[o.Name]; o.Untested[value] != "" {
+		if value := c.Request.LoopOptions[o.Name]; o.Untested[value] != "" {
 			return o.Name, value
 		}
 	}
@@ -134,7 +134,7 @@ func untestedOption(c subject.Check) (name, value string) {
 // requirementsOf returns a recommendation that has the check's requirements, and no settings yet.
 func requirementsOf(c subject.Check) *report.Recommendation {
 	r := &report.Recommendation{
-		Pause: c.Asked.Pause, Delay: c.Asked.Delay, ClockJump: c.Asked.ClockJump, Outage: c.Asked.Outage, MaxFailover: c.Asked.MaxFailover,
+		Pause: c.Request.Pause, Delay: c.Request.Delay, ClockJump: c.Request.ClockJump, Outage: c.Request.Outage, MaxFailover: c.Request.MaxFailover,
 		RecommendationDetails: &report.RecommendationDetails{ModelOnly: c.Entry.RunAgainst == ""},
 	}
 	if work, ok := c.Duration("work"); ok && c.Given(work.Flag) && work.Value.Sign() > 0 {
@@ -220,7 +220,7 @@ func optionValues(settings []report.OptionChange) map[string]string {
 // addCommand adds to r the check that confirms the options, unless they miss the failover time.
 func addCommand(e *evaluator, options map[string]string, r *report.Recommendation) error {
 	change := subject.Change{Options: options}
-	partitionIsTheReason := r.Partition && !isAsked(r) && e.lock.Asked.Faults == ""
+	partitionIsTheReason := r.Partition && !isAsked(r) && e.lock.Request.Faults == ""
 	if partitionIsTheReason {
 		change.Faults = "partition=1"
 	}
@@ -299,7 +299,7 @@ func concede(e *evaluator, r *report.Recommendation) error {
 func recheck(e *evaluator, options map[string]string) error {
 	change := subject.Change{Options: options, Task: "settings"}
 	if e.lock.SingleFaults() == nil {
-		change.Faults = cmp.Or(e.lock.Asked.Faults, "none")
+		change.Faults = cmp.Or(e.lock.Request.Faults, "none")
 	}
 	configured, err := e.lock.With(change)
 	if err != nil {
@@ -339,7 +339,7 @@ func obstacle(e *evaluator) (string, report.OutageRemedy) {
 				return "no durations keep the lock through the outage if " + kind.Clause(), remedy
 			}
 		}
-		pause := e.lock.Asked.Pause
+		pause := e.lock.Request.Pause
 		remedy, known := product.Remedy("pause", subject.WithHeadroom(parseDuration(pause)))
 		if known && pause != "" {
 			return "no durations make the pause safe", remedy
@@ -348,7 +348,7 @@ func obstacle(e *evaluator) (string, report.OutageRemedy) {
 
 	leases := e.leases(e.present, subject.RoundValues())
 	why := fmt.Sprintf("no %s of up to %s is enough", e.lease.Name, durationText(leases[len(leases)-1]))
-	if faults := e.lock.Asked.Faults; faults != "" && faults != "none" {
+	if faults := e.lock.Request.Faults; faults != "" && faults != "none" {
 		why += " with --faults " + faults
 	}
 	return why, report.OutageRemedy{}

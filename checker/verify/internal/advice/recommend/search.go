@@ -239,7 +239,7 @@ func (e *evaluator) withAmpleLease(c choice) choice {
 // leases returns the leases to try: that of a choice, and then the longer ones among some sorted
 // values. They end at a day or ten times the longest requirement, or at the product's maximum.
 func (e *evaluator) leases(c choice, values []time.Duration) []time.Duration {
-	longest := max(c.lease, c.deadline, e.outage, parseDuration(e.lock.Asked.Pause), parseDuration(e.lock.Asked.Delay), parseDuration(e.lock.Asked.ClockJump))
+	longest := max(c.lease, c.deadline, e.outage, parseDuration(e.lock.Request.Pause), parseDuration(e.lock.Request.Delay), parseDuration(e.lock.Request.ClockJump))
 	if work, ok := e.lock.Duration("work"); ok {
 		longest = max(longest, parseDuration(work.Text))
 	}

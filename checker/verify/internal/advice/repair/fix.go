@@ -23,7 +23,7 @@ func (s *Search) Fix(ctx context.Context, e *report.Exposure) error {
 
 	// In a queue the next holder repeats the job, and no check of its writes stops that.
 	e.SameJob = s.check.Entry.SameJob && words.LosesData(s.property)
-	if e.SameJob || s.check.Asked.Prove {
+	if e.SameJob || s.check.Request.Prove {
 		return nil
 	}
 

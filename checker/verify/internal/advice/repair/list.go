@@ -18,7 +18,7 @@ const listStates = 20_000
 // AddRemedies sets r.Remedies to the outcome of each candidate alone, and r.Counterfactual.
 // original is the check of r, which may be larger than that of the search.
 func (s *Search) AddRemedies(ctx context.Context, original subject.Check, r *report.Report) error {
-	if s.check.Asked.Prove || ctx.Err() != nil {
+	if s.check.Request.Prove || ctx.Err() != nil {
 		return nil
 	}
 

@@ -156,7 +156,7 @@ func (s *Search) tryAsFix(ctx context.Context, set []int, change params) *trial 
 // add runs, so a repair that fails under one fails under all.
 func (s *Search) decide(ctx context.Context, check subject.Check, ofProperty bool) (probe.Answer, error) {
 	effort := subject.Effort{States: s.reach.States, First: true, Sliced: ofProperty}
-	if !ofProperty || s.foundWith == "" || check.Asked.Timed {
+	if !ofProperty || s.foundWith == "" || check.Request.Timed {
 		return probe.Decide(ctx, check, effort)
 	}
 

@@ -14,7 +14,7 @@ import (
 // into a check, or "". A watchdog that is SAFE at a third of the lease can fail at half of it.
 func reliedOn(check subject.Check, change params) string {
 	givesDuration := slices.ContainsFunc(check.Settings.Durations, func(d murphi.DurationSetting) bool { return check.Given(d.Flag) })
-	if !check.Asked.Timed && !givesDuration { // no duration affects the verdict
+	if !check.Request.Timed && !givesDuration { // no duration affects the verdict
 		return ""
 	}
 

@@ -142,7 +142,7 @@ func (c check) playSchedule(fault string) *script.Played {
 func (c check) untilViolation(violation *checker.PropertyResult, run *naive.Run, times []*big.Rat) *checker.Trace {
 	evaluator := c.newJudge()
 	invariant := evaluator.Row(violation.Name)
-	if invariant < 0 || violation.Kind != "invariant" || c.Asked.Cover != "" {
+	if invariant < 0 || violation.Kind != "invariant" || c.Request.Cover != "" {
 		return nil
 	}
 
@@ -167,7 +167,7 @@ func (c check) untilViolation(violation *checker.PropertyResult, run *naive.Run,
 // as it may. It returns nil if there is no such schedule.
 func ScheduledExample(config *subject.Config) *checker.PropertyResult {
 	c := check{config}
-	if !c.Asked.Timed || len(c.Settings.Faults) != 1 {
+	if !c.Request.Timed || len(c.Settings.Faults) != 1 {
 		return nil
 	}
 	kind := c.Settings.Faults[0].Kind

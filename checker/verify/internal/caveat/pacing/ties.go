@@ -50,7 +50,7 @@ func (c check) tieOf(violation *checker.PropertyResult) *naive.Tie {
 // noteTie names a tie that remains in the run that a report shows.
 func (c check) noteTie(r *report.Report) {
 	violation := r.Violation()
-	if violation == nil || !canPace(violation.Trace) || c.Asked.Cover != "" || c.Asked.HasRequirements() {
+	if violation == nil || !canPace(violation.Trace) || c.Request.Cover != "" || c.Request.HasRequirements() {
 		return
 	}
 	if c.tieOf(violation) == nil { // pacing costs more, and adds no tie

@@ -13,7 +13,7 @@ import (
 func TestSharesOfABudgetDoNotDependOnWorkers(t *testing.T) {
 	for _, workers := range []int64{1, 2, 8} {
 		ctx, c := probe.WithBudget(t.Context(), 1000), &subject.Config{}
-		c.Asked.Workers = workers
+		c.Request.Workers = workers
 		shares := probe.Map(ctx, c, []int64{100, 0, 300, 200, 50, 400}, func(ctx context.Context, work int64) int64 {
 			defer probe.Spend(ctx, work)
 			return probe.Allowance(ctx, 0, false)

@@ -74,7 +74,7 @@ func Decide(ctx context.Context, check subject.Check, effort subject.Effort) (An
 	if budgetOf(ctx) != nil && Spent(ctx) {
 		return Undecided(), nil
 	}
-	effort.States = Allowance(ctx, effort.States, check.Asked.Timed)
+	effort.States = Allowance(ctx, effort.States, check.Request.Timed)
 	answer, err := searchCached(ctx, check, effort)
 	Spend(ctx, Work(answer.Result))
 	return answer, err

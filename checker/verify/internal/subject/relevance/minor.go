@@ -25,7 +25,7 @@ func MinorParams(p *subject.Config) (flags []string) {
 	}
 
 	// The number of replicas, say, bounds nothing if no rule of a replica can fire.
-	liveRules := sync.OnceValue(scenario(p, p.Asked.Timed).LiveRules)
+	liveRules := sync.OnceValue(scenario(p, p.Request.Timed).LiveRules)
 	countsInactiveParties := func(size *syntax.ConstDecl) bool {
 		return countsParties(size, p.Model.Rules) && !countsParties(size, liveRules())
 	}

@@ -20,7 +20,7 @@ func config(t *testing.T, text string, req request.Request) *subject.Config {
 	if diags.HasErrors() {
 		t.Fatal(text, diags)
 	}
-	c := &subject.Config{Model: m, Entry: subject.Describe(m, specs.Entry{}), Asked: req, Defaults: map[string]string{}}
+	c := &subject.Config{Model: m, Entry: subject.Describe(m, specs.Entry{}), Request: req, Defaults: map[string]string{}}
 	for _, p := range murphi.Params(m) {
 		c.Defaults[p.Flag] = p.Default
 	}

@@ -16,7 +16,7 @@ import (
 // It preserves the runs and properties of that spec only. So it does not apply to
 // a user's copy, nor with added invariants, which may read what it changes.
 func Overlay(p subject.Check) string {
-	if !p.Library || len(p.Asked.Invariants) > 0 {
+	if !p.Library || len(p.Request.Invariants) > 0 {
 		return ""
 	}
 	// The restated queues assume that a holder has checked an entry of its own.
