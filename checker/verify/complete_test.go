@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"strings"
 	"testing"
 
 	"lockcheck/checker/report"
@@ -40,5 +41,16 @@ func TestLimitAddsNoWork(t *testing.T) {
 		if states[""] == 0 || states["--timing bounded"] > 0 {
 			t.Errorf("with the limit %d, a fenced lock has the searches %v", limit, states)
 		}
+	}
+}
+
+func TestInvalidRepairKeepsVerdict(t *testing.T) {
+	p := plan(header + `--! repair n=0 "leaves a type empty"
+const N: 1; --! param n 0..1 "n"
+type t: 1..N;
+` + counter + "invariant x < 2;")
+	r := must(p.Check(t.Context()))
+	if err := p.AddRepairs(t.Context(), r); err != nil || len(r.Notes) != 1 || !strings.HasPrefix(r.Notes[0], "cannot try --n 0: ") {
+		t.Errorf("notes %q, error %v", r.Notes, err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -93,5 +94,26 @@ func TestUnusedFlagsChangeNothing(t *testing.T) {
 	}
 	if confirmed < 10 {
 		t.Errorf("only %d flags are unused", confirmed)
+	}
+}
+
+// A judge without a compiled system has the same rows as one with it.
+func TestNewJudge(t *testing.T) {
+	claims := func(j *checker.Judge) (all []string) {
+		for row := range j.Rows() {
+			name, kind := j.Claim(row)
+			all = append(all, name+" "+kind)
+		}
+		return all
+	}
+	for _, properties := range [][]string{nil, {"all"}, {"mutual-exclusion", "grant-exclusion"}} {
+		p := plan("zkqueue", Properties(properties...), func(r *Request) { r.Deadlock = new(checker.DeadlockStuck) })
+		if err := p.Compile(); err != nil {
+			t.Fatal(err)
+		}
+		got, want := p.NewJudge(), checker.NewJudge(p.System, p.config().TraceOptions())
+		if !slices.Equal(claims(got), claims(want)) || got.Covers() != want.Covers() || got.Statement(0) != want.Statement(0) {
+			t.Errorf("%q: rows %q, want %q", properties, claims(got), claims(want))
+		}
 	}
 }

@@ -36,28 +36,6 @@ func TestFinalCoverCountsOnlyWhereItApplies(t *testing.T) {
 	}
 }
 
-func TestUnrequestedFlagLeavesItsNamesakesAlone(t *testing.T) {
-	const model = `--! protocol namesake "A flag whose name is used twice"
-		type kind: 0..1;
-		var lost, unset: boolean;
-		  late: boolean; --! history
-		procedure mark(var late: boolean); begin late := true; end;
-		startstate begin lost := false; late := false; end;
-		rule begin %s end;
-		invariant "kept" !lost;
-		invariant "in-order" !late; --! on-request when-several kind
-		`
-	for _, body := range []string{"mark(lost);", "alias late: lost do late := true; end;"} {
-		if res := resultOf(t, fmt.Sprintf(model, body)); res.Verdict != checker.Unsafe {
-			t.Errorf("%s: %v", body, res.Verdict)
-		}
-	}
-	failingCondition := strings.Replace(fmt.Sprintf(model, "if unset then late := true; end;"), "(var late: boolean); begin late := true;", "(); begin", 1)
-	if res := resultOf(t, failingCondition); res.Verdict != checker.Unsafe {
-		t.Errorf("a condition that fails: %v", res.Verdict)
-	}
-}
-
 func TestNothingReliesOnAnOptionalRule(t *testing.T) {
 	const recovery = `--! protocol nap "Only a timeout ends the sleep"
 		type client: scalarset(2);

@@ -155,3 +155,23 @@ func TestOnlySettingsThatMoveTheTakeoverAreAdvised(t *testing.T) {
 		}
 	}
 }
+
+// The expected times are the leases, plus Chubby's lock-delay.
+func TestTakeover(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	for name, want := range map[string]string{
+		"ttl": "30s", "curator": "40s", "chubby": "1m12s", "liquibase": "never", "pg-advisory": "0s", "semaphore": "",
+	} {
+		target, err := Library(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p, err := target.Plan(NewRequest(Timed()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := must(p.Tolerances(t.Context())).Takeover; got != want {
+			t.Errorf("%s: got %q, want %q", name, got, want)
+		}
+	}
+}

@@ -38,25 +38,28 @@ func TestSwitchFaultsReusesTheModel(t *testing.T) {
 	}
 }
 
-func TestPlannerChecksSymmetryAgain(t *testing.T) {
-	const asymmetric = `type id: scalarset(2); var first: id; done: boolean;
-		startstate begin undefine first; done := false; end;
-		rule !done ==> begin for c: id do first := c; end; done := true; end;`
-	target, planner := FromText("m.murphi", asymmetric), Planner{Capacity: 1}
-	planner.Release(must(planner.Plan(target, Request{NoSymmetry: true})))
-	reused, reusedErr := planner.Plan(target, Request{})
-	fresh, freshErr := target.Plan(Request{})
-	if freshErr == nil && fresh.Warnings == nil {
-		t.Fatal("the model is symmetric")
-	}
-	if (reusedErr == nil) != (freshErr == nil) || freshErr == nil && reused.Warnings == nil {
-		t.Errorf("got %v, want %v", reusedErr, freshErr)
-	}
-}
-
 func TestRetimeAppliesTheRulesAgain(t *testing.T) {
 	p := must(plan("redis", Faults("crash"), Param("work", "1s")).Retime(map[string]string{"work": "10m"}))
 	if hold := p.Settings.Params["hold"]; hold != "overruns" {
 		t.Errorf("work that outlasts the lease gives --hold %s", hold)
+	}
+}
+
+func TestRetimeEqualsPlan(t *testing.T) {
+	base := plan("ttl-watchdog", Timed(), Faults("pause=1"), Param("renew", "1s"))
+	must(base.Check(t.Context()))
+	for _, durations := range []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil} {
+		base = must(base.Retime(durations))
+		got := must(base.Check(t.Context()))
+		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *Request) { r.Params = durations })
+		got.Timers, want.Timers, got.Pace, want.Pace = nil, nil, nil, nil // functions are never equal
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%v:\n got %+v\nwant %+v", durations, got.Config.Durations, want.Config.Durations)
+		}
+	}
+	for _, invalid := range []map[string]string{{"renew": "1h"}, {"ttl": "soon"}, {"other": "1s"}} {
+		if _, err := base.Retime(invalid); err == nil {
+			t.Errorf("%v is accepted", invalid)
+		}
 	}
 }

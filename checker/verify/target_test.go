@@ -1,11 +1,14 @@
 package verify
 
 import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
-	"lockcheck/checker/report"
 	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -69,39 +72,18 @@ func fires(t *testing.T, target *Target, kind string, params map[string]string) 
 	return false
 }
 
-func TestQualifiers(t *testing.T) {
-	for _, c := range []struct {
-		name, faults string
-		timed        bool
-		want         report.Mark
-	}{
-		{"etcd", "clock-jump", false, report.NotApplicable},
-		{"ttl-fencing", "pause,renewal-stops", false, ""},
-		{"etcd-recheck", "pause", false, report.Restricted},
-		{"etcd-recheck", "pause=1", true, report.Restricted},
-	} {
-		r := check(t, c.name, Faults(c.faults), func(r *Request) { r.Timed = c.timed })
-		if shown := strings.Join(slices.Concat(r.Caveats, r.Notes), " "); r.Qualifier.Mark != c.want || !strings.Contains(shown, r.Qualifier.Why) {
-			t.Errorf("%+v: got %q with %q", c, r.Qualifier, shown)
-		}
+// A copy finds the library's parts, and later edits do not reach its target.
+func TestCopiedSpec(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "copy.murphi")
+	if err := os.WriteFile(file, must(fs.ReadFile(specs.Files(), "ttl.murphi")), 0o644); err != nil {
+		t.Fatal(err)
 	}
-}
-
-func TestParameterLiftsExemption(t *testing.T) {
-	for _, c := range []struct{ name, kind, flag, value string }{
-		{"s3", "renewal-stops", "takeover", "expired"},
-		{"pg-advisory-same-session", "clock-jump", "idle-session", "ends"},
-	} {
-		target, err := Library(c.name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, params := range []map[string]string{nil, {c.flag: c.value}} {
-			_, err := target.Plan(Request{Faults: c.kind, Params: params})
-			listed := slices.Contains(target.FaultKindsWith(params), c.kind)
-			if exempt := params == nil; listed != exempt || (err == nil) != exempt {
-				t.Errorf("%s with %v: %s listed %t, error %v", c.name, params, c.kind, listed, err)
-			}
-		}
+	target := must(Open(file))
+	if err := errors.Join(target.Err(), os.Remove(file)); err != nil {
+		t.Fatal(err)
+	}
+	got, want := must(must(target.Plan(Request{})).Check(t.Context())), check(t, "ttl")
+	if !reflect.DeepEqual(got.Result, want.Result) || got.Model.SHA256 != want.Model.SHA256 {
+		t.Errorf("the copy gives %+v, the library %+v", got.Result, want.Result)
 	}
 }

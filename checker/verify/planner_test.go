@@ -41,3 +41,19 @@ func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
 		planner.Release(cell)
 	}
 }
+
+func TestPlannerChecksSymmetryAgain(t *testing.T) {
+	const asymmetric = `type id: scalarset(2); var first: id; done: boolean;
+		startstate begin undefine first; done := false; end;
+		rule !done ==> begin for c: id do first := c; end; done := true; end;`
+	target, planner := FromText("m.murphi", asymmetric), Planner{Capacity: 1}
+	planner.Release(must(planner.Plan(target, Request{NoSymmetry: true})))
+	reused, reusedErr := planner.Plan(target, Request{})
+	fresh, freshErr := target.Plan(Request{})
+	if freshErr == nil && fresh.Warnings == nil {
+		t.Fatal("the model is symmetric")
+	}
+	if (reusedErr == nil) != (freshErr == nil) || freshErr == nil && reused.Warnings == nil {
+		t.Errorf("got %v, want %v", reusedErr, freshErr)
+	}
+}

@@ -1,0 +1,39 @@
+package verify
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+func TestQualifiers(t *testing.T) {
+	for _, c := range []struct {
+		name, faults string
+		timed        bool
+		want         report.Mark
+	}{
+		{"etcd", "clock-jump", false, report.NotApplicable},
+		{"ttl-fencing", "pause,renewal-stops", false, ""},
+		{"etcd-recheck", "pause", false, report.Restricted},
+		{"etcd-recheck", "pause=1", true, report.Restricted},
+	} {
+		r := check(t, c.name, Faults(c.faults), func(r *Request) { r.Timed = c.timed })
+		if shown := strings.Join(slices.Concat(r.Caveats, r.Notes), " "); r.Qualifier.Mark != c.want || !strings.Contains(shown, r.Qualifier.Why) {
+			t.Errorf("%+v: got %q with %q", c, r.Qualifier, shown)
+		}
+	}
+}
+
+func TestVacuous(t *testing.T) {
+	if r := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), Param("max-pause", "12s")); r.Result.Verdict != checker.Safe || r.Vacuous != "" {
+		t.Errorf("a lease that outlasts the pause: %s, vacuous %q", r.Result.Verdict, r.Vacuous)
+	}
+	for i, option := range []Option{Faults("pause=1"), Faults("pause=0"), Param("clients", 1)} {
+		if r := check(t, "ttl-fencing", option); r.Result.Verdict != checker.Safe || (r.Vacuous != "") != (i > 0) {
+			t.Errorf("case %d: %s, vacuous %q", i, r.Result.Verdict, r.Vacuous)
+		}
+	}
+}
