@@ -21,11 +21,3 @@ type Backend interface {
 
 // SizeFlag returns a flag value with the syntax of --memory.
 func SizeFlag(bytes *int64) pflag.Value { return sizeValue{bytes} }
-
-// runPlan checks p on the backend, if there is one.
-func (a *app) runPlan(ctx context.Context, p *verify.Plan) (*report.Report, error) {
-	if a.env.Backend != nil && !p.Request.HasRequirements() {
-		return a.env.Backend.Check(ctx, p)
-	}
-	return p.Check(ctx)
-}

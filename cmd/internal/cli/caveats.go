@@ -13,12 +13,6 @@ import (
 	"lockcheck/out"
 )
 
-// caveatFlags let programs read the caveats of a result, or fail on them.
-type caveatFlags struct {
-	jsonVersion int64
-	failOn      []report.CaveatKind
-}
-
 // addCaveatFlags declares --json-version and --fail-on on the commands that take them.
 func (a *app) addCaveatFlags(root *cobra.Command) {
 	for _, cmd := range root.Commands() {

@@ -65,7 +65,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	o.seeksCounterexample = true
 	p, err := a.plan(cmd, name, &o.requestFlags, o.quiet)
 	if err != nil {
-		return a.explainRejection(o, err)
+		return a.explainRejection(o.Request, o.quiet, err)
 	}
 	reports, err := a.guard.openFiles(o.reports, namesOf(formats), nil)
 	if err != nil {
@@ -107,12 +107,20 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return a.specError(p, err)
 	}
 	if details.Repairs && r.Sources != nil && a.exit == ExitUnsafe {
-		r.Diagnosis = a.diagnose(ctx, o, r)
+		r.Diagnosis = a.diagnose(ctx, o.Request, r)
 	}
 	if err := a.print(&o.display, r); err != nil {
 		return err
 	}
 	return deliverAll(a, formats, reports, r, &o.appearance)
+}
+
+// runPlan checks p on the backend, if there is one.
+func (a *app) runPlan(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+	if a.env.Backend != nil && !p.Request.HasRequirements() {
+		return a.env.Backend.Check(ctx, p)
+	}
+	return p.Check(ctx)
 }
 
 // resolveOutput turns --json into a format, and --output into a report.

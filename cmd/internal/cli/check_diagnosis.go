@@ -11,18 +11,18 @@ import (
 )
 
 // diagnose traces the failure of a check to its config files. r is nil if they make it invalid.
-func (a *app) diagnose(ctx context.Context, o *checkOptions, r *report.Report) *report.Diagnosis {
-	return verify.Diagnose(ctx, verify.Checked{Target: a.target, Request: o.Request, FailOn: a.failOn, Report: r})[0]
+func (a *app) diagnose(ctx context.Context, req verify.Request, r *report.Report) *report.Diagnosis {
+	return verify.Diagnose(ctx, verify.Checked{Target: a.target, Request: req, FailOn: a.failOn, Report: r})[0]
 }
 
 // explainRejection adds a value that passes to the error about one that the product rejects.
-func (a *app) explainRejection(o *checkOptions, err error) error {
-	if o.quiet || !errors.As(err, new(*report.SourceError)) {
+func (a *app) explainRejection(req verify.Request, quiet bool, err error) error {
+	if quiet || !errors.As(err, new(*report.SourceError)) {
 		return err
 	}
 	ctx, release := a.interruptible(stopping, func() {})
 	defer release()
-	d := a.diagnose(ctx, o, nil)
+	d := a.diagnose(ctx, req, nil)
 	if d == nil || d.Edits == nil || d.Problems[0].Kind != report.ProblemRejected {
 		return err
 	}

@@ -9,9 +9,6 @@ import (
 	"lockcheck/out"
 )
 
-// eventsFormat is the form of a comparison that is written while it is made.
-const eventsFormat = "events"
-
 // liveEvents are all that take the events of a comparison.
 type liveEvents struct {
 	files   []*pending // nil: stdout

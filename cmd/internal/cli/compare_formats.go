@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"errors"
 	"io"
 	"slices"
-	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/out"
@@ -75,22 +73,4 @@ func (a *app) showsDiagnosis(o *compareOptions) bool {
 		format = eventsFormat
 	}
 	return !allFormats(format, o.reports, lacks) || a.env.inGitHubActions() && !o.quiet
-}
-
-// allFormats reports whether ok holds for --format and the format of each --report.
-func allFormats(format string, reports []string, ok func(name string) bool) bool {
-	return ok(format) && !slices.ContainsFunc(reports, func(r string) bool {
-		name, _, _ := strings.Cut(r, "=")
-		return !ok(name)
-	})
-}
-
-// writeCompared writes the result and every report except events, which were
-// written during the run. One failure does not stop the others.
-func (a *app) writeCompared(o *compareOptions, files *compareFiles, c compared) error {
-	var err error
-	if o.format != eventsFormat && (o.format != "text" || !o.quiet || files.answer != nil) {
-		err = a.deliver(files.answer, inForm(files.formats, o.format, c, a.textOptions(&o.appearance, files.answer == nil, false)))
-	}
-	return errors.Join(err, deliverAll(a, files.formats, withoutEvents(files.reports), c, &o.appearance))
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"os"
 	"slices"
 	"strings"
 
@@ -14,7 +13,7 @@ import (
 
 // addTableParameters declares the parameters and durations of every compared
 // protocol. A model's own hides a flag that compare shares with check, if it does there.
-func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
+func (a *app) addTableParameters(cmd *cobra.Command, protocols, args []string) {
 	flags := cmd.Flags()
 	check, _, _ := cmd.Root().Find([]string{"check"}) // every program with compare has it
 	hides := func(name string) bool {
@@ -28,11 +27,7 @@ func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 		return // do not parse the models twice for nothing
 	}
 
-	names := positionals(flags, args)
-	if cmd.Name() == "init" { // its last argument may be the file to write
-		names, _ = initArguments(names)
-	}
-	names = splitNames(names)
+	names := splitNames(protocols)
 	runsSuite := len(names) == 1 && isSuite(names[0])
 	if runsSuite || slices.Contains(names, "-") {
 		return
@@ -78,16 +73,4 @@ func addListedValues(f *pflag.Flag, values []string) {
 			f.Annotations[listedValues] = append(f.Annotations[listedValues], value)
 		}
 	}
-}
-
-// splitNames splits "ttl,redlock", unless that is a file.
-func splitNames(args []string) (names []string) {
-	for _, arg := range args {
-		parts := strings.FieldsFunc(arg, func(r rune) bool { return r == ',' })
-		if _, err := os.Lstat(arg); err == nil || len(parts) == 0 {
-			parts = []string{arg}
-		}
-		names = append(names, parts...)
-	}
-	return names
 }

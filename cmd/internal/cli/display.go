@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -62,6 +63,15 @@ func (d *document) addFlags(cmd *cobra.Command, formats []string, formatUsage st
 // deliverAs writes a result in the selected format, to a file or to stdout.
 func deliverAs[T any](a *app, d *document, file *pending, forms []form[T], result T, full bool) error {
 	return a.deliver(file, inForm(forms, d.format, result, a.textOptions(&d.appearance, file == nil, full)))
+}
+
+// deliverAll writes every report and puts the files in place.
+func deliverAll[T any](a *app, forms []form[T], files []reportFile, answer T, look *appearance) error {
+	var errs []error
+	for _, f := range files {
+		errs = append(errs, a.deliver(f.file, inForm(forms, f.format, answer, out.TextOptions{Lanes: look.asksForLong(), JSONVersion: int(a.jsonVersion)})))
+	}
+	return errors.Join(errs...)
 }
 
 // display holds the output flags of a command that shows a counterexample.

@@ -3,19 +3,13 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
-	"lockcheck/model/murphi/syntax"
 )
-
-// errKilled is the second Ctrl-C.
-var errKilled = errors.New("interrupted")
 
 // flagError rewords what the flag parser complains about.
 func (a *app) flagError(cmd *cobra.Command, err error) error {
@@ -50,18 +44,6 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 			return fmt.Errorf("%s has no flag -%s; flags are written with two hyphens", cmd.Name(), short)
 		}
 		return a.unknownFlag(cmd, name)
-	}
-	return err
-}
-
-// invariantError replaces the errors in an --invariant that is the name of a property.
-func invariantError(t *verify.Target, invariants []string, err error) error {
-	if errors.As(err, new(*verify.ModelError)) && t.Err() == nil {
-		syntax.InspectRules(t.Peek().Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
-			if r.Kind == syntax.Property && slices.Contains(invariants, r.Name) {
-				err = fmt.Errorf("--invariant takes an expression; to check a property by its name, write --property %s", phrase.Shell(r.Name))
-			}
-		})
 	}
 	return err
 }

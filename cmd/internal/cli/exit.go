@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"lockcheck/checker"
 )
@@ -32,6 +33,17 @@ var ExitTable = []struct {
 	{ExitInternal, "an internal error: a bug in lockcheck"},
 	{ExitKilled, "interrupted twice"},
 }
+
+// errKilled is the second Ctrl-C.
+var errKilled = errors.New("interrupted")
+
+// panicError is a panic of lockcheck's own code.
+type panicError struct {
+	value any
+	stack []byte
+}
+
+func (e *panicError) Error() string { return fmt.Sprintf("internal error: %v", e.value) }
 
 // ofVerdict is the status of a check.
 func ofVerdict(v checker.Verdict) Exit {

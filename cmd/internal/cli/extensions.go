@@ -24,6 +24,9 @@ var extensions = []struct{ ending, format string }{
 // pictureFormats are those that only an image viewer opens.
 var pictureFormats = []string{"dot", "svg", "png", "pdf", "jpeg", "gif", "webp"}
 
+// graphFormats are those of graph, to which a hint may lead from another command.
+var graphFormats = []string{"dot", "svg", "png", "pdf", "html", "mermaid"}
+
 // formatOfFile returns the one among some formats that a file's extension names, or "".
 func formatOfFile(name string, formats []string) string {
 	for _, e := range extensions {
@@ -56,10 +59,6 @@ func formatsOf(cmd *cobra.Command) []string {
 	}
 	return nil
 }
-
-// A formatRule says why a command cannot write one of its formats with its parsed flags and these
-// arguments, or returns nil.
-type formatRule func(format string, args []string) error
 
 func (a *app) limitFormats(cmd *cobra.Command, rule formatRule) {
 	if a.formatRules == nil {

@@ -9,10 +9,8 @@ import (
 	"os"
 
 	"lockcheck/checker/compare/atomicfile"
+	"lockcheck/model/textfile"
 )
-
-// pending is an output that is being written.
-type pending = atomicfile.File
 
 // create opens a file for writing without touching what it holds now. That it
 // cannot be written, or is an input, is found here, before any work is done.
@@ -90,4 +88,21 @@ func (a *app) deliverBytes(file *pending, contents []byte) error {
 		_, err := w.Write(contents)
 		return err
 	})
+}
+
+// readInput reads a text file, or standard input for "-".
+func (a *app) readInput(name string, limit int64) ([]byte, error) {
+	if name == "-" {
+		a.guard.protectStdin(a.env.In)
+		return textfile.Read(a.env.In, "standard input", limit)
+	}
+	return a.readFile(name, limit)
+}
+
+// readFile reads a text file, which no output may then replace.
+func (a *app) readFile(name string, limit int64) ([]byte, error) {
+	if err := a.guard.protect(name); err != nil {
+		return nil, err
+	}
+	return textfile.ReadFile(name, limit)
 }

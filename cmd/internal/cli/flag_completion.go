@@ -11,23 +11,6 @@ import (
 	"lockcheck/specs"
 )
 
-// Annotations that say what completes a flag's value.
-const (
-	listedValues   = "lockcheck-values"
-	durationValues = "lockcheck-durations" // the durations of the protocol
-	protocolValues = "lockcheck-protocols" // the listed values, and the library's names
-)
-
-// fixedValues completes a flag's value from a list.
-func fixedValues(cmd *cobra.Command, flag string, values ...string) {
-	_ = cmd.Flags().SetAnnotation(flag, listedValues, values)
-}
-
-// completeDurations completes a flag with the durations of the protocol.
-func completeDurations(cmd *cobra.Command, flag string) {
-	_ = cmd.Flags().SetAnnotation(flag, durationValues, nil)
-}
-
 func isCompletionRequest(args []string) bool {
 	return len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -18,6 +17,9 @@ type form[T any] struct {
 	name  string
 	write func(w io.Writer, answer T, look out.TextOptions) error
 }
+
+// eventsFormat is the form of a comparison that is written while it is made.
+const eventsFormat = "events"
 
 // formats are the formats of a check's result.
 var formats = resultFormats()
@@ -56,6 +58,14 @@ func namesOf[T any](forms []form[T]) []string {
 func inForm[T any](forms []form[T], name string, answer T, look out.TextOptions) func(io.Writer) error {
 	i := slices.IndexFunc(forms, func(f form[T]) bool { return f.name == name })
 	return func(w io.Writer) error { return forms[i].write(w, answer, look) }
+}
+
+// allFormats reports whether ok holds for --format and the format of each --report.
+func allFormats(format string, reports []string, ok func(name string) bool) bool {
+	return ok(format) && !slices.ContainsFunc(reports, func(r string) bool {
+		name, _, _ := strings.Cut(r, "=")
+		return !ok(name)
+	})
 }
 
 // reportFile is a file that one form of an answer goes to.
@@ -120,15 +130,6 @@ func discardFiles(files []reportFile) {
 	for _, f := range files {
 		f.file.Discard()
 	}
-}
-
-// deliverAll writes every report and puts the files in place.
-func deliverAll[T any](a *app, forms []form[T], files []reportFile, answer T, look *appearance) error {
-	var errs []error
-	for _, f := range files {
-		errs = append(errs, a.deliver(f.file, inForm(forms, f.format, answer, out.TextOptions{Lanes: look.asksForLong(), JSONVersion: int(a.jsonVersion)})))
-	}
-	return errors.Join(errs...)
 }
 
 // suggestWord returns ", did you mean X?" or "".

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"sync"
@@ -128,24 +127,6 @@ func (a *app) repositoryPath(suite string) func(string) string {
 			path, _ = worktree.Of(file).Path(file)
 		}
 		return path
-	}
-}
-
-// reportToGitHub adds annotations and a job summary when running in GitHub
-// Actions. Nobody requested them, so a failure is only a warning.
-func (a *app) reportToGitHub(o *compareOptions, files *compareFiles, c *report.Comparison, summary func(io.Writer) error) {
-	if o.quiet || !a.env.inGitHubActions() {
-		return
-	}
-	if files.textOnStdout(o) {
-		if err := annotate(a.env.Out, c); err != nil {
-			_, _ = fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot write annotations: %v\n", err)
-		}
-	}
-	if name := a.env.Getenv("GITHUB_STEP_SUMMARY"); name != "" {
-		if err := a.guard.appendSummary(name, summary); err != nil {
-			_, _ = fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot write the job summary: %v\n", err)
-		}
 	}
 }
 

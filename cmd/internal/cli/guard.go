@@ -5,8 +5,12 @@ import (
 	"io"
 	"os"
 
+	"lockcheck/checker/compare/atomicfile"
 	"lockcheck/checker/report/phrase"
 )
+
+// pending is an output that is being written.
+type pending = atomicfile.File
 
 // A fileGuard keeps a command's outputs from replacing its inputs. Every output
 // file is opened by [fileGuard.create], and every input is passed to protect, in

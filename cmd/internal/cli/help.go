@@ -18,9 +18,6 @@ func init() {
 	cobra.AddTemplateFunc("flagSections", flagSections)
 }
 
-// sectionOf annotates a flag with its heading in the help.
-const sectionOf = "lockcheck-section"
-
 // flagSections lists a command's flags under headings, those that most users need first.
 func flagSections(cmd *cobra.Command) string {
 	const own, others = "The protocol's own settings", "Flags"

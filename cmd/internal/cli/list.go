@@ -50,14 +50,6 @@ func (a *app) listCommand() *cobra.Command {
 	return cmd
 }
 
-// noArguments rejects any argument.
-func noArguments(cmd *cobra.Command, args []string) error {
-	if len(args) > 0 {
-		return fmt.Errorf("%s takes no arguments, not %q", cmd.Name(), args[0])
-	}
-	return nil
-}
-
 // listMatches prints what a query finds. It is an error if that is nothing.
 func (a *app) listMatches(query string, entries []specs.Entry) error {
 	text, err := listing.Matches(query, entries)

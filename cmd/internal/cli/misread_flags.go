@@ -22,15 +22,6 @@ func (a *app) warnOfMisreadFlags(cmd *cobra.Command, args []string) {
 	}
 }
 
-// ownFlag returns the value that the user gave for a flag of lockcheck, or "". A model's parameter does not count.
-func ownFlag(cmd *cobra.Command, name string) string {
-	flag := cmd.Flag(name)
-	if flag == nil || !flag.Changed || flag.Annotations[paramOf] != nil {
-		return ""
-	}
-	return flag.Value.String()
-}
-
 // workersWarning is for a user whose own workers compete for the lock. Two clients are checked anyway.
 func (a *app) workersWarning(cmd *cobra.Command, args []string) string {
 	const usualClients = 2

@@ -149,3 +149,5 @@ func (a *app) tryOutputs(args []string, outputs []outputFlag) string {
 	}
 	return didYouMean("`" + strings.Join(words, " ") + "`")
 }
+
+func didYouMean(flags ...string) string { return "did you mean " + phrase.Or(flags) + "?" }

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/recording"
-	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )
 
@@ -124,21 +123,4 @@ func (a *app) replayTarget(rec *recording.Recording, args []string) (*verify.Tar
 			args[0], phrase.Quote(rec.Model), phrase.Shell(args[0]))
 	}
 	return a.resolve(rec.Model)
-}
-
-// readInput reads a text file, or standard input for "-".
-func (a *app) readInput(name string, limit int64) ([]byte, error) {
-	if name == "-" {
-		a.guard.protectStdin(a.env.In)
-		return textfile.Read(a.env.In, "standard input", limit)
-	}
-	return a.readFile(name, limit)
-}
-
-// readFile reads a text file, which no output may then replace.
-func (a *app) readFile(name string, limit int64) ([]byte, error) {
-	if err := a.guard.protect(name); err != nil {
-		return nil, err
-	}
-	return textfile.ReadFile(name, limit)
 }

@@ -11,9 +11,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/out"
 )
 
@@ -120,6 +122,18 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 		return p, nil
 	}
 	return p, a.showWarningsAndProgress(p)
+}
+
+// invariantError replaces the errors in an --invariant that is the name of a property.
+func invariantError(t *verify.Target, invariants []string, err error) error {
+	if errors.As(err, new(*verify.ModelError)) && t.Err() == nil {
+		syntax.InspectRules(t.Peek().Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+			if r.Kind == syntax.Property && slices.Contains(invariants, r.Name) {
+				err = fmt.Errorf("--invariant takes an expression; to check a property by its name, write --property %s", phrase.Shell(r.Name))
+			}
+		})
+	}
+	return err
 }
 
 // takesAnyClients reports whether a command about one lock can answer for any number of clients.

@@ -159,8 +159,6 @@ func renewalHint(cmd *cobra.Command, t *verify.Target) string {
 	return ""
 }
 
-func didYouMean(flags ...string) string { return "did you mean " + phrase.Or(flags) + "?" }
-
 // faultKinds returns the standard faults and the model's own, or nil if the command takes none.
 func (a *app) faultKinds(cmd *cobra.Command) []string {
 	if cmd.Flag("faults") == nil {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"strconv"
@@ -148,4 +149,23 @@ func sizeText(n int64) string {
 		f /= 1024
 	}
 	return fmt.Sprintf("%.1fTiB", f)
+}
+
+// paramValue is a parameter of a spec on the command line; its value is
+// checked against the spec later, with everything else that the spec knows.
+type paramValue struct {
+	value *string
+	kind  string
+}
+
+func (v paramValue) String() string { return *v.value }
+
+func (v paramValue) Type() string { return v.kind }
+
+func (v paramValue) Set(s string) error {
+	if strings.HasPrefix(s, "--") { // the parser has taken the next flag for the value
+		return errors.New("the flag needs a value: " + v.kind)
+	}
+	*v.value = s
+	return nil
 }

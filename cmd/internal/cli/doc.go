@@ -1,0 +1,31 @@
+// Package cli is the command line. Streams, environment and signals come in
+// through [Env], so that tests can stand in for them.
+//
+// Results go to stdout; progress, warnings and messages to stderr. The exit
+// statuses stand in exit.go.
+//
+// # Files
+//
+// A file uses only the files before it. The shared ones come first:
+//
+//   - exit, values, annotations, arguments: statuses, flags and arguments
+//   - progress, guard, backend, app, system, signals: one run of the program
+//   - files, formats, extensions, display, caveats, github: its inputs and outputs
+//   - resolve, request, config, options, parameters: from the flags to a plan
+//   - faults, help, flag_completion: help and completion
+//   - misread_flags, output_hint, unknown_flag, errors: hints about wrong flags
+//
+// Each command follows, in a file with its name, which has its flags and a function that runs
+// it. A large one builds on further files:
+//
+//   - check_help, check_diagnosis, check
+//   - graph_dot, graph
+//   - compare_options, compare_formats, compare_files, compare_events, compare_baseline,
+//     compare_pins, compare_params, compare_run, compare
+//   - init_options, init_gate, init_gomodel, init_table, init
+//
+// Only two commands use another: prove runs check, and init runs compare.
+//
+// On top, root.go has [Main] and the tree of commands. The one call back to it is in
+// output_hint.go, which parses a command before it suggests that.
+package cli
