@@ -58,15 +58,12 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if err := o.resolveOutput(cmd.Flags().Changed("format")); err != nil {
 		return err
 	}
-	o.allowEarlyStop(a.resultFormats())
-	if o.stats && !o.quiet {
-		o.CacheStats = a.env.Err
-	}
-	o.seeksCounterexample = true
-	p, err := a.plan(cmd, name, &o.requestFlags, o.quiet)
+	work := workFor(a.outputsOf(o), o.Request)
+	p, err := a.planCheck(cmd, o, name, work)
 	if err != nil {
-		return a.explainRejection(o.Request, o.quiet, err)
+		return err
 	}
+
 	reports, err := a.guard.openFiles(o.reports, namesOf(formats), nil)
 	if err != nil {
 		return err
@@ -75,39 +72,22 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	ctx, release := a.interruptible(stoppingWithAnswer, func() { discardFiles(reports) })
 	defer release()
 
-	if obstacle := p.ProofObstacle(); obstacle != "" && !o.quiet {
-		a.warn("proofs do not support " + obstacle + "; the result cannot be SAFE")
-	}
-	statusOnly, run := o.silent() && len(reports) == 0, a.runPlan
-	if statusOnly && len(a.failOn) == 0 && a.env.Backend == nil {
-		run = func(ctx context.Context, p *verify.Plan) (*report.Report, error) { return p.Search(ctx) }
-	}
-	r, err := run(ctx, p)
+	r, err := a.check(ctx, o, p, work)
 	if err != nil {
 		return a.specError(p, err)
 	}
 	a.exit = ofVerdict(r.Result.Verdict)
 	judgement := report.Judge(&report.Compared{Report: r, Caveats: r.CaveatList, FailOn: a.failOn}, nil)
 	defer a.failOnCaveats(judgement.Rejected) // its message comes last
-	if statusOnly {
+	if work.statusOnly {
 		return nil
 	}
-	if o.format == "json" && a.jsonVersion < 2 && !o.quiet { // its schema has no place for them
-		for _, text := range r.CaveatList.Of(report.CaveatVacuous, report.CaveatUntested, report.CaveatRestricted, report.CaveatSliced).Texts() {
-			a.warn(out.Harmless(text))
-		}
-	}
-	details := o.needs(a.resultFormats(), reports)
-	details.Brief = o.format == "text" && len(reports) == 0 && a.resultOptions(&o.display).Brief && !o.full && !o.stats
-	details.FixBesideSafe = a.jsonVersion >= 2
+
 	if err := a.printVerdict(&o.display, r); err != nil {
 		return err
 	}
-	if err := p.Complete(ctx, r, details); err != nil {
+	if err := a.complete(ctx, o, p, r, work.details); err != nil {
 		return a.specError(p, err)
-	}
-	if details.Repairs && r.Sources != nil && a.exit == ExitUnsafe {
-		r.Diagnosis = a.diagnose(ctx, o.Request, r)
 	}
 	if err := a.print(&o.display, r); err != nil {
 		return err
@@ -115,12 +95,74 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	return deliverAll(a, formats, reports, r, &o.appearance)
 }
 
-// runPlan checks p on the backend, if there is one.
-func (a *app) runPlan(ctx context.Context, p *verify.Plan) (*report.Report, error) {
-	if a.env.Backend != nil && !p.Request.HasRequirements() {
+// planCheck plans a check that does no more than the work.
+func (a *app) planCheck(cmd *cobra.Command, o *checkOptions, name string, work checkWork) (*verify.Plan, error) {
+	o.Quick = work.quick
+	o.Selected = work.selected
+	o.seeksCounterexample = true
+	if o.stats && !o.quiet {
+		o.CacheStats = a.env.Err
+	}
+	p, err := a.plan(cmd, name, &o.requestFlags, o.quiet)
+	if err != nil {
+		return nil, a.explainRejection(o.Request, o.quiet, err)
+	}
+	return p, nil
+}
+
+// check reaches the verdict, on the backend if there is one.
+func (a *app) check(ctx context.Context, o *checkOptions, p *verify.Plan, work checkWork) (*report.Report, error) {
+	if obstacle := p.ProofObstacle(); obstacle != "" && !o.quiet {
+		a.warn("proofs do not support " + obstacle + "; the result cannot be SAFE")
+	}
+	switch {
+	case a.env.Backend != nil && !p.Request.HasRequirements():
 		return a.env.Backend.Check(ctx, p)
+	case a.env.Backend == nil && work.verdictOnly:
+		return p.Search(ctx)
 	}
 	return p.Check(ctx)
+}
+
+// printVerdict writes what needs no advice: the first part of a text result, or the
+// caveats for which JSON version 1 has no place. [app.print] writes the rest.
+func (a *app) printVerdict(d *display, r *report.Report) error {
+	switch {
+	case d.quiet:
+	case d.format == "text":
+		d.verdictPrinted = true
+		return out.TextVerdict(a.env.Out, r, a.resultOptions(d))
+	case d.format == "json" && a.jsonVersion < 2:
+		for _, text := range r.CaveatList.Of(report.CaveatVacuous, report.CaveatUntested, report.CaveatRestricted, report.CaveatSliced).Texts() {
+			a.warn(out.Harmless(text))
+		}
+	}
+	return nil
+}
+
+// complete adds the details to a report, and traces an UNSAFE to its config files.
+func (a *app) complete(ctx context.Context, o *checkOptions, p *verify.Plan, r *report.Report, details verify.Details) error {
+	if err := p.Complete(ctx, r, details); err != nil {
+		return err
+	}
+	if details.Repairs && r.Sources != nil && a.exit == ExitUnsafe {
+		r.Diagnosis = a.diagnose(ctx, o.Request, r)
+	}
+	return nil
+}
+
+// outputsOf collects what the flags and the terminal ask check to show.
+func (a *app) outputsOf(o *checkOptions) checkOutputs {
+	return checkOutputs{
+		format:      o.format,
+		reports:     o.reports,
+		jsonVersion: a.jsonVersion,
+		quiet:       o.quiet,
+		brief:       a.resultOptions(&o.display).Brief,
+		full:        o.full,
+		stats:       o.stats,
+		failsOn:     len(a.failOn) > 0,
+	}
 }
 
 // resolveOutput turns --json into a format, and --output into a report.
@@ -143,23 +185,4 @@ func (o *checkOptions) resolveOutput(formatGiven bool) error {
 	}
 	o.reports, o.format = append(o.reports, o.format+"="+o.output), "text"
 	return nil
-}
-
-// allowEarlyStop lets a large search end once all that the flags ask for is decided.
-func (o *checkOptions) allowEarlyStop(known []out.Format) {
-	forPeople := func(formats []out.Format) bool {
-		return allFormats(o.format, o.reports, func(name string) bool {
-			return slices.ContainsFunc(formats, func(f out.Format) bool { return f.Name == name && !f.Complete })
-		})
-	}
-	switch {
-	case o.RunDir != "":
-	case o.silent() && len(o.reports) == 0: // any violation decides the exit status
-		o.Quick = true
-	case o.stats || o.AllShortest || o.Next > 0:
-	case len(o.Properties)+len(o.Invariants) == 0:
-		o.Quick = forPeople(known)
-	default: // JSON of either version stays complete
-		o.Selected = forPeople(out.Formats())
-	}
 }

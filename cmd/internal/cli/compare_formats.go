@@ -3,6 +3,7 @@ package cli
 import (
 	"io"
 	"slices"
+	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/out"
@@ -73,4 +74,12 @@ func (a *app) showsDiagnosis(o *compareOptions) bool {
 		format = eventsFormat
 	}
 	return !allFormats(format, o.reports, lacks) || a.env.inGitHubActions() && !o.quiet
+}
+
+// allFormats reports whether ok holds for --format and the format of each --report.
+func allFormats(format string, reports []string, ok func(name string) bool) bool {
+	return ok(format) && !slices.ContainsFunc(reports, func(r string) bool {
+		name, _, _ := strings.Cut(r, "=")
+		return !ok(name)
+	})
 }

@@ -2,13 +2,11 @@ package cli
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -101,41 +99,11 @@ func (d *display) addFlags(cmd *cobra.Command, quietUsage string) {
 // silent reports whether nothing goes to stdout. --quiet suppresses only text.
 func (d *display) silent() bool { return d.format == "text" && d.quiet }
 
-// resultFormats is [out.Formats], where JSON version 2 needs what text does.
-func (a *app) resultFormats() []out.Format {
-	known := out.Formats()
-	for i, f := range known {
-		if f.Name == "json" && a.jsonVersion >= 2 {
-			known[i].Repairs, known[i].Complete = true, false
-		}
-	}
-	return known
-}
-
-// needs reports which optional parts of a result the selected formats show.
-func (d *display) needs(known []out.Format, reports []reportFile) (need verify.Details) {
-	for _, f := range known {
-		if f.Name == d.format && !d.silent() || slices.ContainsFunc(reports, func(r reportFile) bool { return r.format == f.Name }) {
-			need.Repairs, need.Branches = need.Repairs || f.Repairs, need.Branches || f.Branches
-		}
-	}
-	return need
-}
-
 func (a *app) resultOptions(d *display) out.TextOptions {
 	opt := a.textOptions(&d.appearance, true, d.full)
 	opt.Stats = d.stats
 	opt.AdviceFirst = true
 	return opt
-}
-
-// printVerdict writes the first part of a text result. print writes the rest.
-func (a *app) printVerdict(d *display, r *report.Report) error {
-	if d.format != "text" || d.quiet {
-		return nil
-	}
-	d.verdictPrinted = true
-	return out.TextVerdict(a.env.Out, r, a.resultOptions(d))
 }
 
 // print writes the result to stdout.

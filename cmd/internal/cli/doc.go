@@ -18,7 +18,7 @@
 // Each command follows, in a file with its name, which has its flags and a function that runs
 // it. A large one builds on further files:
 //
-//   - check_help, check_diagnosis, check
+//   - check_help, check_diagnosis, check_work, check
 //   - graph_dot, graph
 //   - compare_options, compare_formats, compare_files, compare_events, compare_baseline,
 //     compare_pins, compare_params, compare_run, compare

@@ -60,14 +60,6 @@ func inForm[T any](forms []form[T], name string, answer T, look out.TextOptions)
 	return func(w io.Writer) error { return forms[i].write(w, answer, look) }
 }
 
-// allFormats reports whether ok holds for --format and the format of each --report.
-func allFormats(format string, reports []string, ok func(name string) bool) bool {
-	return ok(format) && !slices.ContainsFunc(reports, func(r string) bool {
-		name, _, _ := strings.Cut(r, "=")
-		return !ok(name)
-	})
-}
-
 // reportFile is a file that one form of an answer goes to.
 type reportFile struct {
 	format string
