@@ -15,7 +15,8 @@ const (
 	delayRequest  fault = "delay-request"
 	delayResponse fault = "delay-response"
 	partition     fault = "partition" // traffic is held
-	refuse        fault = "refuse"    // connections fail at once
+	refuse        fault = "refuse"    // connections are reset, and so are new ones
+	down          fault = "down"      // connections are reset, and new ones get ECONNREFUSED
 	pause         fault = "pause"
 	crash         fault = "crash"
 	reset         fault = "reset" // of the holder's idle connections
@@ -24,8 +25,8 @@ const (
 )
 
 var (
-	exchangeFaults = []fault{loseRequest, loseResponse, delayRequest, delayResponse, partition, refuse, pause, crash}
-	idleFaults     = []fault{partition, refuse, pause, crash, reset, clockJump, restart} // they need no exchange
+	exchangeFaults = []fault{loseRequest, loseResponse, delayRequest, delayResponse, partition, refuse, down, pause, crash}
+	idleFaults     = []fault{partition, refuse, down, pause, crash, reset, clockJump, restart} // they need no exchange
 )
 
 // The kinds of fault that hit a server. They need [Options.Servers].
@@ -46,7 +47,7 @@ func (f fault) kind() string {
 		return "loss"
 	case delayRequest, delayResponse:
 		return "delay"
-	case refuse:
+	case refuse, down:
 		return string(partition)
 	}
 	return string(f)
@@ -55,6 +56,9 @@ func (f fault) kind() string {
 func (f fault) lasts() bool {
 	return slices.Contains([]string{"delay", "partition", "pause"}, f.kind())
 }
+
+// failsAtOnce reports whether A's requests end in an error instead of a timeout.
+func (f fault) failsAtOnce() bool { return f == refuse || f == down }
 
 func (f fault) hitsServer() bool { return f == clockJump || f == restart }
 

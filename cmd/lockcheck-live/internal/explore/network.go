@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"syscall"
@@ -60,7 +61,7 @@ func (r *run) route(c *client, p packet) {
 	hit := n.active && s.nodes.has(p.stream.node)
 	switch {
 	case p.stream.broken:
-	case hit && (s.fault == refuse || r.refusesAfterLoss(p)):
+	case hit && (s.fault.failsAtOnce() || r.refusesAfterLoss(p)):
 		p.stream.broken = true
 		p.Conn.Reset()
 		n.wasRefused = true
@@ -161,11 +162,15 @@ func (r *run) inject(x *exchange) {
 	case crash:
 		r.enter(a, finished)
 		a.process.Signal(syscall.SIGKILL)
-	case reset, refuse:
+	case reset, refuse, down:
 		for node, tap := range a.taps {
-			if s.nodes.has(node) {
-				tap.Reset()
+			if !s.nodes.has(node) {
+				continue
 			}
+			if s.fault == down { // first, or A could reconnect in between
+				tap.Refuse()
+			}
+			tap.Reset()
 		}
 	}
 }
@@ -204,6 +209,8 @@ func (r *run) logFault(f fault, nodes nodeSet, x *exchange) *event {
 		text = "A is cut off from " + servers + sending
 	case refuse:
 		text = "A's connections to " + servers + " start to fail" + sending
+	case down:
+		text = "A's connections to " + servers + " are reset" + sending + ", and new ones are refused"
 	case reset:
 		text = "A's idle connection to " + servers + " is reset"
 	case pause:
@@ -279,6 +286,11 @@ func (r *run) heal() {
 	n.over = true
 	r.progress = r.now()
 
+	for _, tap := range a.taps {
+		if err := tap.Listen(); err != nil {
+			r.fail(fmt.Errorf("the proxy cannot listen again: %w", err))
+		}
+	}
 	r.endDelay()
 	if r.schedule.fault == pause {
 		a.process.Signal(syscall.SIGCONT)

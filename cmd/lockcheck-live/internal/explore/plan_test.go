@@ -28,13 +28,15 @@ func TestPlan(t *testing.T) {
 		"one server": {planner(1, Traits{Background: true}, DefaultFaults...),
 			"acquired:reset acquired:pause:released hold.1:delay-request:released wait.1:delay-request:released wait.1:delay-response:released " +
 				"hold.1:delay-response:500ms+partition acquire.1:delay-response:500ms+partition " +
-				"acquire.1:refuse:800ms wait.1:refuse hold.1:refuse renew.1:refuse release.1:refuse", "@ restart clock-jump"},
+				"acquire.1:refuse:800ms wait.1:refuse hold.1:refuse renew.1:refuse release.1:refuse " +
+				"acquire.1:down:800ms wait.1:down acquired:down release.1:down", "@ restart clock-jump hold.1:down renew.1:down"},
 		"no renewal": {planner(1, Traits{}, DefaultFaults...),
 			"acquired:reset acquire.1:partition:800ms acquire.1:lose-response:400ms+refuse wait.1:delay-request:acquired long-hold/1.4s acquired:partition/1.4s",
 			"+partition acquired:pause:released ready"},
 		"two nodes": {planner(2, Traits{}, DefaultFaults...), "acquire.1:refuse@2", "ready"},
 		"five nodes": {planner(5, Traits{}, DefaultFaults...),
-			"acquire.1:delay-response@5 acquire.1:partition@4,5 acquire.1:partition@3,4,5 acquire.1:refuse@1,2,3 acquire.1:pause@3 ready:refuse@4,5 ready:refuse@1,2", "restart clock-jump /"},
+			"acquire.1:delay-response@5 acquire.1:partition@4,5 acquire.1:partition@3,4,5 acquire.1:refuse@1,2,3 acquire.1:pause@3 ready:refuse@4,5 ready:refuse@1,2 " +
+				"ready:down@4,5 acquire.1:down@3,4,5:800ms acquired:down@3,4,5", "restart clock-jump /"},
 		"selected":     {planner(3, Traits{Background: true}, "delay"), "wait.1:delay-request@2,3", "partition crash lose"},
 		"server fault": {planner(3, Traits{}, Restart), "acquired:restart@3 acquire.1:refuse@3+restart@2", "clock-jump delay"},
 	} {
@@ -156,7 +158,7 @@ func FuzzSchedule(f *testing.F) {
 	}
 	for text := range strings.FieldsSeq(`acquired:lose-request hold.0:pause hold.1:reset hold.1:crash:1s hold.1:pause: hold.1:pause:-1s hold.1:pause@0
 		hold.1:pause@ hold.1:pause@3,2 hold.1:pause+ hold.1:pause+partition hold.1:delay-response+partition acquired:restart@1,2 wait.1:refuse@3+restart@2
-		ready:refuse ready:pause@1 ready:refuse@1:1s hold.1:delay-request:acquired acquire.1:lose-response+refuse plain/ plain/1ms
+		ready:refuse ready:down acquire.1:lose-response:1s+down ready:pause@1 ready:refuse@1:1s hold.1:delay-request:acquired acquire.1:lose-response+refuse plain/ plain/1ms
 		takeover.0:delay-request takeover.1:crash takeover.1:delay takeover.1:delay-request:1s joint-takeover.1:delay-request@1
 		late-takeover.1:delay-response wait.1-after-:pause wait.1-after-0:pause wait.1-after-2x1:pause wait.1x2:pause acquired-after-1:pause`) {
 		if s, err := ParseSchedule(text); err == nil {

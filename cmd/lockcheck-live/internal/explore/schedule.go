@@ -227,7 +227,7 @@ func (s Schedule) playable() bool {
 	case s.exchange > 0 && !(slices.Contains(exchangePhases, s.phase) && slices.Contains(exchangeFaults, s.fault)):
 		return false
 	case s.MinorityDown():
-		return s == Schedule{phase: idle, fault: refuse, nodes: s.nodes} && s.nodes != 0
+		return s == Schedule{phase: idle, fault: s.fault, nodes: s.nodes} && s.fault.failsAtOnce() && s.nodes != 0
 	case s.outlastsWait && (s.phase != waiting || s.fault != delayRequest), s.lease > 0 && s.phase == waiting:
 		return false
 	case s.then == refuse:

@@ -134,7 +134,7 @@ func (r *run) playWaiter(a, b *client) {
 	// If A harms B's grant as it handles the fault, A or C acquires beside B.
 	c, holds := r.clients[2], r.relies(b)
 	r.acquire(c, acquiring)
-	if f := r.schedule.fault; f.kind() == "loss" || f == refuse {
+	if f := r.schedule.fault; f.kind() == "loss" || f.failsAtOnce() {
 		r.awaitSettled(a, r.leases(0.1), func() bool { return !a.acquires() || !r.relies(b) })
 		c.activity.restart(r.now())
 	}

@@ -2,15 +2,21 @@ package proxy
 
 import (
 	"bytes"
+	"errors"
 	"net"
 	"sync"
+	"syscall"
 	"time"
 )
 
 // Tap is a proxy that forwards nothing by itself. It hands each chunk of traffic to
-// its owner, who forwards it at once, later or never.
+// its owner, who forwards it at once, later or never. Its methods are for one goroutine.
 type Tap struct {
-	listener net.Listener
+	upstream    string
+	receive     func(Chunk)
+	addr        string
+	listener    net.Listener // nil while the tap refuses connections
+	reservation *Conn        // see reservePort
 
 	mu     sync.Mutex
 	conns  []*Conn
@@ -37,21 +43,59 @@ func NewTap(upstream string, receive func(Chunk)) (*Tap, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &Tap{listener: listener}
-	go func() {
-		for {
-			client, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			go t.serve(client, upstream, receive)
-		}
-	}()
+	reservation, err := reservePort(listener)
+	if err != nil {
+		return nil, errors.Join(err, listener.Close())
+	}
+	t := &Tap{upstream: upstream, receive: receive, addr: listener.Addr().String(), listener: listener, reservation: reservation}
+	go t.accept(listener)
 	return t, nil
 }
 
+// reservePort opens an idle connection to a listener. As long as that is open, the kernel
+// gives the port to no other socket that asks for a free one, even if the listener closes.
+func reservePort(listener net.Listener) (*Conn, error) {
+	client, err := net.DialTimeout("tcp", listener.Addr().String(), ioTimeout)
+	if err != nil {
+		return nil, err
+	}
+	server, err := listener.Accept()
+	if err != nil {
+		return nil, errors.Join(err, client.Close())
+	}
+	return &Conn{client.(*net.TCPConn), server.(*net.TCPConn)}, nil
+}
+
 // Addr is the address that clients dial.
-func (t *Tap) Addr() string { return t.listener.Addr().String() }
+func (t *Tap) Addr() string { return t.addr }
+
+// Refuse makes new connections fail with ECONNREFUSED, until [Tap.Listen].
+func (t *Tap) Refuse() {
+	if t.listener != nil {
+		_ = t.listener.Close()
+		t.listener = nil
+	}
+}
+
+// Listen accepts connections again, at the same address.
+func (t *Tap) Listen() error {
+	if t.listener != nil {
+		return nil
+	}
+	deadline := time.Now().Add(ioTimeout)
+	listener, err := net.Listen("tcp", t.addr)
+	// A process that is being started has a copy of the old listener until its exec.
+	for errors.Is(err, syscall.EADDRINUSE) && time.Now().Before(deadline) {
+		time.Sleep(time.Millisecond)
+		listener, err = net.Listen("tcp", t.addr)
+	}
+	if err != nil {
+		return err
+	}
+	t.listener = listener
+	go t.accept(listener)
+	return nil
+}
 
 // Reset resets the connections that are open now.
 func (t *Tap) Reset() {
@@ -64,7 +108,8 @@ func (t *Tap) Reset() {
 
 // Close stops the proxy and closes its connections.
 func (t *Tap) Close() {
-	_ = t.listener.Close()
+	t.Refuse()
+	t.reservation.Reset()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.closed = true
@@ -73,10 +118,20 @@ func (t *Tap) Close() {
 	}
 }
 
-func (t *Tap) serve(client net.Conn, upstream string, receive func(Chunk)) {
-	server, err := net.DialTimeout("tcp", upstream, ioTimeout)
+func (t *Tap) accept(listener net.Listener) {
+	for {
+		client, err := listener.Accept()
+		if err != nil {
+			return
+		}
+		go t.serve(client)
+	}
+}
+
+func (t *Tap) serve(client net.Conn) {
+	server, err := net.DialTimeout("tcp", t.upstream, ioTimeout)
 	if err != nil {
-		receive(Chunk{Err: err})
+		t.receive(Chunk{Err: err})
 		_ = client.Close()
 		return
 	}
@@ -88,8 +143,8 @@ func (t *Tap) serve(client net.Conn, upstream string, receive func(Chunk)) {
 		return
 	}
 	t.conns = append(t.conns, c)
-	go c.read(c.client, receive)
-	go c.read(c.server, receive)
+	go c.read(c.client, t.receive)
+	go c.read(c.server, t.receive)
 }
 
 func (c *Conn) read(from *net.TCPConn, receive func(Chunk)) {
