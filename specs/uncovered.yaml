@@ -4,7 +4,7 @@
 - entries: [redisson, redisson-fenced]
   source: redisson/redisson api/RedissonClient.java, api/LockOptions.java and config/Config.java
   uncovered:
-    - names: [getFairLock]
+    - names: [getFairLock, getNonReentrantFairLock]
       does: creates a fair lock, in whose queue a dead waiter can block the others for 5 minutes
       affects: takeover
       refused: true
@@ -65,6 +65,11 @@
   source: mike-marcacci/node-redlock src/index.ts
   uncovered:
     - {<<: *retry-delay, names: [retryDelay, retryJitter], beside: [Redlock]}
+    - names: [retryCount]
+      beside: [Redlock]
+      does: changes how long a waiter's own keys can block its retries, which has no bound with -1
+      affects: takeover
+      advice: Keep the default, and call acquire() again when it gives up.
 
 - entries: [redlock-rb]
   source: leandromoreira/redlock-rb lib/redlock/client.rb

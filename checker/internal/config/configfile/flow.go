@@ -23,14 +23,46 @@ type valueFlow struct {
 	constants map[string]bool // the results so far
 }
 
-func (f *valueFlow) isNoLease(s *Setting, spec *specs.Call) bool {
+// assignmentOf returns the code that a setting comes from, or nil.
+func (f *valueFlow) assignmentOf(s *Setting) *assignment {
 	if f.byKey == nil {
 		f.byKey, f.constants = map[*Key]*assignment{}, map[string]bool{}
 		for _, a := range f.assignments {
 			f.byKey[a.key] = a
 		}
 	}
-	a := f.byKey[s.Key]
+	return f.byKey[s.Key]
+}
+
+// IsWrappersArgument reports whether a setting, or the constant that it declares, is an argument of a
+// call that is named like a lock and is declared in another file, as in Lock(r, "job", ex=30).
+func (d Document) IsWrappersArgument(s *Setting) bool {
+	f := d.flow
+	if f == nil || f.assignmentOf(s) == nil {
+		return false
+	}
+	name := f.assignmentOf(s).token
+	if s.Binding == Used {
+		return slices.ContainsFunc(f.tokensByName()[f.at(name).text], f.isInWrapperCall)
+	}
+	return f.isInWrapperCall(name)
+}
+
+// wrapperName matches Lock, RedisLock and acquire_lock, but not block, unlock or lock_key.
+var wrapperName = pattern(`(^|_)(lock|mutex)$|(Lock|Mutex)$`)
+
+func (f *valueFlow) isInWrapperCall(i int) bool {
+	open := f.callAround(i)
+	callee := f.at(open - 1).text
+	if !f.at(open).is("(") || !wrapperName().MatchString(callee) {
+		return false
+	}
+	// The file's own function or class may be the very lock whose calls were read.
+	return !f.declaresFunctionNamed(callee) && !f.names.types[callee]
+}
+
+func (f *valueFlow) isNoLease(s *Setting, spec *specs.Call) bool {
+	a := f.assignmentOf(s)
 	if a == nil {
 		return false
 	}

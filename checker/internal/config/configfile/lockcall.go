@@ -16,7 +16,7 @@ type LockCall struct {
 	Spec *specs.Call
 	// Holder is the function, class or job that it stands in, or "".
 	Holder string
-	// LockKey is the key that it locks, with * for what is computed, or "".
+	// LockKey is the key that it locks, with {NAME} for a constant and * for what is computed, or "".
 	LockKey string
 	// Creator is the one of [specs.Call.CreatedBy] that its receiver surely comes from, or "".
 	Creator string

@@ -8,12 +8,13 @@ import (
 )
 
 // A reader recognizes a lock, or a marker that is none, by its key. This file finds the part of
-// the key that the code writes out. It reads no other argument, since that may be a secret.
+// the key that the call writes out. It reads no other argument and no constant's value, since
+// those may be secrets.
 
 // maxShownKey is the number of characters of a key that a result shows.
 const maxShownKey = 60
 
-// keyOf returns the key of a call, with * for each part that is computed. It returns "" if all is.
+// keyOf returns the [source.keyPattern] of a call's key, or "" if all of it is computed.
 func (f *lockFinder) keyOf(site callSite, where specs.KeyArgument) string {
 	value, found := f.keyArgument(site, where)
 	if !found {
@@ -44,19 +45,19 @@ func (f *lockFinder) keyArgument(site callSite, where specs.KeyArgument) (span, 
 	return site.args.at(where.Position)
 }
 
-// maxKeyDepth is the number of lists, sums and variables through which a key is followed.
+// maxKeyDepth is the number of lists and sums through which a key is followed.
 const maxKeyDepth = 3
 
-// keyPattern returns the text of an expression, with * for each part that is computed.
+// keyPattern returns the text of an expression, with {NAME} for a constant, and * for each
+// part that is computed.
 func (c *source) keyPattern(s span, depth int) string {
 	if s.end <= s.start || s.end-s.start > maxExpression || depth > maxKeyDepth {
 		return "*"
 	}
 	if parts := c.split(s, "+"); len(parts) > 1 {
 		var text strings.Builder
-		text.WriteString(c.keyPattern(parts[0], depth+1))
-		for _, part := range parts[1:] { // a constant after the prefix may be a secret, so it is not followed
-			text.WriteString(c.keyPattern(part, max(depth+1, maxKeyDepth)))
+		for _, part := range parts {
+			text.WriteString(c.keyPattern(part, depth+1))
 		}
 		return text.String()
 	}
@@ -71,7 +72,7 @@ func (c *source) keyPattern(s span, depth int) string {
 		return c.keyPattern(span{open + 1, c.end(open+1, false)}, depth+1) // the first key, or the format
 	}
 	if d := c.lookUp(s); d != nil && !d.flag {
-		return c.keyPattern(d.value, depth+1)
+		return "{" + c.at(s.end-1).text + "}"
 	}
 
 	if c.language == python && c.at(s.start).is("f", "b") && s.end-s.start > 1 {

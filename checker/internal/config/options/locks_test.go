@@ -14,13 +14,15 @@ const (
 	nodeClient   = "import Redis from 'ioredis'\nconst r = new Redis()\n"
 	goClient     = "import \"github.com/redis/go-redis/v9\"\nvar r *redis.Client\n"
 	never        = " | never expires, so a crash leaves it stuck | row-lease --expiry never"
-	mayNever     = " | unless it goes through a wrapper"
+	mayNever     = " | has no lease that lockcheck can read, and may never expire"
 	hidden       = " | has arguments that lockcheck cannot see"
 )
 
 func redisPy(text, want string) scenario     { return one("redis-py", "a.py", text, want) }
 func nodeRedlock(text, want string) scenario { return one("node-redlock", "a.ts", text, want) }
 func laravel(text, want string) scenario     { return one("laravel", "a.php", "<?php "+text, want) }
+
+const djangoCaches = "from django.core.cache import caches\n"
 
 func django(text, want string) scenario {
 	return redisPy("from django.core.cache import cache\n"+text, want)
@@ -48,6 +50,9 @@ var leaseCalls = []scenario{
 
 	django("cache.lock('a', timeout=9)", "--ttl 9s | !caveat"),
 	django("cache.lock('a', 2, 9)", "--ttl 9s | !caveat"),
+	redisPy(djangoCaches+"caches['b'].lock('a', 2, 9)", "--ttl 9s | !caveat"),
+	redisPy(djangoCaches+"caches['b'].client.get_client().lock('a', 9)", "--ttl 9s"),
+	redisPy("clients[0].lock('a', 9)", "--ttl 9s"),
 	spring("DistributedLock l = find();\nl.lock(Duration.ofSeconds(9));", "--ttl 9s | without a lease gets that of its registry"),
 	spring("static final Duration TTL = Duration.ofSeconds(9);\nregistry.obtain(a).tryLock(WAIT, TTL);", "--ttl 9s"),
 	spring("find().tryLock(Duration.ZERO, Duration.ofSeconds(9));", "--ttl 9s"),
@@ -108,6 +113,9 @@ var callsWithoutLease = []scenario{
 	redisPy("from redis import lock\nlock.Lock(r, 'a')", "a.py:2:"+never),
 	django("LOCK_TIMEOUT = 60\ncache.lock('a', blocking_timeout=LOCK_TIMEOUT)", "a.py:3:"+never),
 	django("cache.lock('a', 9)", "a.py:2:"+never), // which is the key's version
+	redisPy(djangoCaches+"caches['b'].lock('a', 9)", "a.py:2:"+never),
+	redisPy(djangoCaches+"c = caches['b']\nc.lock('a', 9)", "a.py:3:"+never),
+	one("redis", "a.py", "cache.set('a', 1, timeout=9, nx=True)", "a.py:1:"+mayNever+" | give the value with --ttl"),
 	laravel("use Illuminate\\Support\\Facades\\{Cache, DB};\nCache::lock('a')->get();", "a.php:2:"+never),
 	laravel("return \\Cache::lock('a', 0);", "a.php:1:"+never),
 	laravel("return [(new WithoutOverlapping('a'))->releaseAfter(60)];", "a.php:1:"+never),

@@ -44,7 +44,7 @@ func (v *view) problem(l lock) string {
 	case l.State == configfile.LeaseUnread:
 		return fmt.Sprintf("has no plain call of %s, so lockcheck cannot read its lease", phrase.Quote(l.Key.Name))
 	case l.mayNeverExpire():
-		return "has no lease in its call, so it never expires, unless it goes through a wrapper that sets one"
+		return "has no lease that lockcheck can read, and may never expire"
 	case l.State == configfile.LeaseUnsure:
 		return fmt.Sprintf("has no %s, and the file does not show whose %s it calls", argument, l.Key.Name)
 	}
@@ -87,16 +87,19 @@ func (v *view) requireLease() error {
 		return nil
 	}
 
-	remedy := "write its lease in the call"
-	if l.neverExpires() {
+	remedy, flag := "write its lease in the call", v.leaseFlag(l)
+	switch {
+	case l.neverExpires():
 		remedy = "for such a lock, " + neverExpiresRemedy
-	} else if l.Spec.Missing == specs.NeverExpires {
+	case l.mayNeverExpire(): // a wrapper has its own name and unit for the lease
+		remedy, flag = "for a lock without one, "+neverExpiresRemedy, l.option.Flag
+	case l.Spec.Missing == specs.NeverExpires:
 		remedy += ", or for a lock without one " + neverExpiresRemedy
-	} else if l.Spec.DefaultOption != "" {
+	case l.Spec.DefaultOption != "":
 		remedy = "add the file that sets the default"
 	}
 	e := l.call().errorf("%s %s; %s", l.name(), v.problem(l), remedy)
-	e.Option = v.leaseFlag(l)
+	e.Option = flag
 	return e
 }
 

@@ -82,9 +82,14 @@ func (v *view) refusedLock(feature *specs.Uncovered) (lock, bool) {
 }
 
 // separateExpiry returns an error if every lock gets its expiry in a second command, or else nil.
-// Beside another lock, such a call may be only a counter or a marker.
+// Beside another lock, or a wrapper that gets the checked lease, such a call may be only a counter
+// or a marker.
 func (v *view) separateExpiry() *report.SourceError {
 	if v.selectedLocks == nil || slices.ContainsFunc(v.selectedLocks, func(l lock) bool { return l.ExpiredAt == 0 }) {
+		return nil
+	}
+	isWrappersLease := func(c candidate) bool { return v.setsLease(c) && c.in.IsWrappersArgument(c.Setting) }
+	if slices.ContainsFunc(v.kept, isWrappersLease) {
 		return nil
 	}
 	l := v.selectedLocks[0]

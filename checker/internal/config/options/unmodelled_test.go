@@ -17,7 +17,6 @@ func TestKeyIsShownBesideTheLease(t *testing.T) {
 		one("redis", "a.py", "r.set(key, 'hunter2', nx=True, ex=9)", "--ttl 9s"+noKey),
 		one("redis", "a.py", "r.set(os.getenv('K', 'hunter2'), t, nx=True, ex=9)", "--ttl 9s"+noKey),
 		one("redis", "a.py", "r.set(f'{a}{b}', t, nx=True, ex=9)", "--ttl 9s"+noKey),
-		one("redis", "a.py", "a = b + a\nb = a\nr.set(a, t, nx=True, ex=9)", "--ttl 9s"+noKey),
 		nodeRedlock("redlock.acquire([], 9000)", "--ttl 9000ms"+noKey),
 	} {
 		s.check(t)
@@ -28,12 +27,15 @@ func TestKeyIsShownBesideTheLease(t *testing.T) {
 var keyedCalls = []scenario{
 	one("redis", "a.py", `r.set(f"seen:{event.id}", "hunter2", nx=True, ex=9)`, "--ttl 9s | is --ttl 9s; its key is seen:*"),
 	one("redis", "a.py", `r.set(value="hunter2", name="job", nx=True, ex=9)`, "--ttl 9s | its key is job"),
-	one("redis", "a.py", "key = 'a:%s:b' % id\nr.set(key, t, nx=True, ex=9)", "--ttl 9s | its key is a:*:b"),
+	one("redis", "a.py", "r.set('a:%s:b' % id, t, nx=True, ex=9)", "--ttl 9s | its key is a:*:b"),
+	one("redis", "a.py", "KEY = 'hunter2'\nr.set(KEY, t, nx=True, ex=9)", "--ttl 9s | its key is {KEY} | !hunter2"),
+	nodeRedlock("const KEYS = ['hunter2']\nredlock.acquire(KEYS, 9000)", "--ttl 9000ms | its key is {KEYS} | !hunter2"),
+	one("redis", "a.go", "const F = \"hunter2%d\"\nr.SetNX(ctx, fmt.Sprintf(F, id), t, time.Minute)", "--ttl 1m | its key is {F} | !hunter2"),
 	one("redis", "a.py", "r.execute_command('SET', 'job', 'hunter2', 'NX', 'EX', 9)", "--ttl 9s | its key is job"),
 	one("redis", "a.py", "r.set('redis://me:hunter2@host/job', t, nx=True, ex=9)", "--ttl 9s | @host/job"),
 	one("redis", "a.py", "r.set('"+strings.Repeat("é", 99)+"', t, nx=True, ex=9)", "--ttl 9s | is "+strings.Repeat("é", 60)+"*"),
-	one("redis", "a.js", "const P = 'job:'\nr.set(P + id + ':run', 'hunter2', 'EX', 9, 'NX')", "--ttl 9s | its key is job:*:run"),
-	one("redis", "a.js", "const K = 'hunter2'\nr.set('job:' + K, t, 'EX', 9, 'NX')", "--ttl 9s | its key is job:*"),
+	one("redis", "a.js", "const P = 'hunter2'\nr.set(P + id + ':run', 'hunter2', 'EX', 9, 'NX')", "--ttl 9s | its key is {P}*:run | !hunter2"),
+	one("redis", "a.js", "const K = 'hunter2'\nr.set('job:' + K, t, 'EX', 9, 'NX')", "--ttl 9s | its key is job:{K}"),
 	one("redis", "a.js", "r.set(`job:${sign({id}, 'hunter2')}`, t, 'EX', 9, 'NX')", "--ttl 9s | its key is job:*"),
 	one("redis", "a.js", "r.sendCommand(['SET', 'job', 'hunter2', 'NX', 'EX', '9'])", "--ttl 9s | its key is job"),
 	one("redis", "a.go", `r.SetNX(ctx, fmt.Sprintf("job:%d", id), "hunter2", 9*time.Second)`, "--ttl 9s | its key is job:*"),
@@ -134,8 +136,10 @@ class A {
 
 func TestLocksWithoutTakeoverTime(t *testing.T) {
 	const fair, twoSteps = "getFairLock creates a fair lock", "in a second command"
+	const setThenExpire = pythonClient + "LOCK_EX = 9\nr.setnx(k, t)\nr.expire(k, LOCK_EX)\n"
 	for _, s := range []scenario{
 		redisson("client.getFairLock(a).lock();", fair),
+		redisson("client.getNonReentrantFairLock(a).lock();", "getNonReentrantFairLock creates a fair lock"),
 		redisson("client.getFairLock(a).withLock { work() }", fair),
 		redisson("class A {\n  RLock l;\n  A() {\n    this.l = client.getFairLock(a);\n  }\n  void f() {\n    l.tryLock(1, 9, SECONDS);\n  }\n}", fair),
 		one("redisson", "A.java", fairAndPlain, "A.java:5: the lock in fair"),
@@ -146,6 +150,13 @@ func TestLocksWithoutTakeoverTime(t *testing.T) {
 		one("redis", "a.py", pythonClient+"if r.setnx(k, t):\n    r.expire(k, 9)", twoSteps+", on line 4"),
 		one("redis", "a.py", "r.eval(release)\nr.set(k, t, nx=True)\nr.pexpire(k, 9)", twoSteps+", on line 3"),
 		one("redis", "a.go", goClient+"r.SetNX(ctx, k, t, 0)\nr.Expire(ctx, k, ttl)", twoSteps),
+		one("redis", "a.py", setThenExpire, twoSteps),
+		one("redis", "a.py", setThenExpire+"Lock(r, k, ex=LOCK_EX)", ""),
+		one("redis", "a.py", setThenExpire+"locks.acquire_lock(k, LOCK_EX)", ""),
+		one("redis", "a.py", setThenExpire+"Lock(r, k)", twoSteps),
+		one("redis", "a.py", setThenExpire+"unlock(k, LOCK_EX)\nblock(LOCK_EX)", twoSteps),
+		one("redis", "a.py", setThenExpire+"def acquire_lock(k, ex=LOCK_EX):\n    pass\nacquire_lock(k, LOCK_EX)", twoSteps),
+		one("redis", "a.py", setThenExpire+"class Lock:\n    pass\nLock(k, LOCK_EX)", twoSteps),
 		one("redis", "a.py", pythonClient+"r.setnx(k, t)\nr.eval(script)", ""),
 		one("redis", "a.py", pythonClient+"r.setnx(counter, 0)\nr.expire(counter, 5)\nr.set(k, t, nx=True, ex=9)", ""),
 		one("redis", "a.py", pythonClient+"r.set(k, t, nx=True, ex=9)\nr.expire(k, 9)", ""),
@@ -173,6 +184,7 @@ var uncoveredUses = []scenario{
 	one("redsync", "a.go", "f(redsync.WithDriftFactor(0))", "a.go:1: WithDriftFactor"),
 	one("redsync", "a.go", "f(redsync.WithTimeoutFactor(1))", "a.go:1: WithTimeoutFactor"),
 	nodeRedlock("new Redlock(clients, {retryDelay: 5000})", "a.ts:1: retryDelay"),
+	nodeRedlock("new Redlock(clients, {retryCount: -1})", "a.ts:1: retryCount"),
 	one("redlock-rb", "a.rb", "Redlock::Client.new(urls, :retry_jitter => 900)", "a.rb:1: retry_jitter"),
 	one("curator", "A.java", "new InterProcessReadWriteLock(c, p).readLock().acquire();", "A.java:1: readLock"),
 	one("kazoo", "a.py", "zk.ReadLock(path)", "a.py:1: ReadLock"),
