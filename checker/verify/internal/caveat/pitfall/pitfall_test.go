@@ -150,7 +150,13 @@ var (
 		phase[c] = stopped ==> begin phase[c] := done;`}
 	delivered = slices.Concat(withData, inFlight, []string{"stopped ==> begin", "stopped ==> begin data := true;"})
 	givesUp   = []string{"-- more", "rule \"GiveUp\"  --! role optional\n phase[c] != idle ==> begin phase[c] := done; end;"}
-	flushed   = []string{
+	heldUp    = []string{
+		"holder: client;\n", "holder: client;\n held: array [client] of boolean;\n", "clear status;", "clear status; clear held;",
+		"phase[c] = stopped ==> begin", "phase[c] = stopped & !held[c] ==> begin held[c] := false;",
+		"-- more", `rule "Hold" phase[c] = stopped ==> begin held[c] := true; end;
+		rule "Forward" phase[c] = stopped & held[c] ==> begin held[c] := false; end;`,
+	}
+	flushed = []string{
 		"holder: client;\n", "holder: client;\n bad: boolean;  --! history\n", "clear status;", "clear status; bad := false;", "data := true;", "data := true; bad := !holds(c);",
 		"-- more", "rule \"Flush\"  --! line D2\n runs(c, done) ==> begin data := false; end;\n invariant \"clean\" !bad;",
 	}
@@ -190,6 +196,8 @@ func TestOtherPitfalls(t *testing.T) {
 		{"a client gives up its write", "none", untimed, [][]string{delivered, givesUp}, "GiveUp withdraws phase"},
 		{"storage aborts it", "none", untimed, [][]string{delivered, givesUp, {"role optional", "atomic"}}, ""},
 		{"it is lost", "loss", untimed, [][]string{delivered, givesUp, {"role optional", "fault loss"}}, ""},
+		{"a step that is no fault holds it up", "none", untimed, [][]string{delivered, heldUp}, ""},
+		{"the client sends it again", "none", untimed, [][]string{delivered, heldUp, {`"Forward"`, "\"Forward\"  --! role write\n"}}, "Hold withdraws held"},
 		{"it waits for a pause to end", "all", untimed, [][]string{delivered, {"phase[c] = stopped ==>", "runs(c, stopped) ==>"}}, ""},
 		{"it is dropped when a pause ends", "pause", untimed, [][]string{delivered, {"phase[c] = stopped ==>", "runs(c, stopped) ==>",
 			"paused ==> begin status", "paused ==> begin if !holds(c) then phase[c] := idle; end; status"}}, "Resume withdraws phase"},

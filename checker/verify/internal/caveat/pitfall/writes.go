@@ -72,7 +72,7 @@ func (g *graph) withdrawnBefore(delivery *syntax.Rule, reported map[*syntax.Rule
 				// A write that storage already rejects is not on its way, unlike one that waits
 				// for a fault to end.
 				onItsWay := g.recovers(e.rule) || g.arrives(at)
-				if onItsWay && !g.arrives(next) {
+				if onItsWay && !g.arrives(next) && !g.holdsUp(e.rule, next, isMessage) {
 					all = append(all, Withdrawn{Step: e.rule, Delivery: delivery, Message: g.body(e.rule).writes.first(isMessage)})
 					reported[e.rule] = true
 				}
@@ -80,6 +80,22 @@ func (g *graph) withdrawnBefore(delivery *syntax.Rule, reported map[*syntax.Rule
 		}
 	}
 	return all
+}
+
+// holdsUp reports whether a step, which has led to a site, only marks the message as held up, until
+// another step clears that mark. A delay looks like this in a model that declares no faults.
+func (g *graph) holdsUp(step *syntax.Rule, held site, isMessage func(*syntax.VarDecl) bool) bool {
+	isMark := func(v *syntax.VarDecl) bool { return isMessage(v) && g.body(step).writes[v] }
+	isOther := func(v *syntax.VarDecl) bool { return !isMark(v) }
+	isContent := func(v *syntax.VarDecl) bool { return isMessage(v) && !isMark(v) }
+	for e, next := range g.moves(held) {
+		clearsMark := !g.body(e.rule).writes.any(isOther) && g.reads(e.rule.Guard).any(isContent)
+		sendsAgain := g.hasRole(e.rule, "write")
+		if clearsMark && !sendsAgain && g.arrives(next) {
+			return true
+		}
+	}
+	return false
 }
 
 // setsAside reports whether a rule always moves a whole message to another variable of the network,
