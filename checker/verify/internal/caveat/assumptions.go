@@ -139,8 +139,7 @@ func (c check) hasShortDurations(caveat specs.Caveat) bool {
 func (c check) mainAssumption() report.CaveatList {
 	// A product's assumption may no longer fit once its parameters change, but the model's does.
 	assumes := c.Entry.Assumes
-	modifiesProduct := c.Entry.Base != "" && !c.hasParams(c.Entry.Params)
-	if modifiesProduct {
+	if c.modifiesProduct() {
 		assumes = specs.Assumption{That: strings.Join(c.Model.Head.Untimed, "; "), Untimed: true}
 	}
 
@@ -168,6 +167,19 @@ func (c check) mainAssumption() report.CaveatList {
 	}
 	caveat.About = topic
 	return report.CaveatList{caveat}
+}
+
+// modifiesProduct reports whether the check changes one of a product's parameters that can affect it.
+func (c check) modifiesProduct() bool {
+	if c.Entry.Base == "" {
+		return false
+	}
+	for flag, value := range c.Entry.Params {
+		if c.Settings.Params[flag] != value && relevance.Uses(c.Config, flag) {
+			return true
+		}
+	}
+	return false
 }
 
 // defaultDurations lists the durations of a timed check that come neither from the user

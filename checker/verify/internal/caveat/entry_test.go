@@ -235,12 +235,13 @@ func TestRunTimeErrorBehindFiguresNamesItsLine(t *testing.T) {
 }
 
 func TestProductWithOtherParametersStatesTheModelsAssumption(t *testing.T) {
-	e := specs.Entry{Params: map[string]string{"nodes": "1"}, Assumes: specs.Assumption{That: "the product works"}}
+	e := specs.Entry{Params: map[string]string{"nodes": "1", "clients": "2"}, Assumes: specs.Assumption{That: "the product works"}}
 	untimed := []string{`--! leaves-out "lost responses"`, `--! assumes-untimed "the model works"`}
 	says(t, listed(e, small, untimed...), "faults=crash", "SAFE assumes that the product works")
 	e.Base = "small"
 	says(t, listed(e, small, untimed...), "faults=crash", "SAFE assumes that the product works")
-	says(t, listed(e, small, untimed...), "faults=crash nodes=2", "SAFE assumes that the model works", "!the product works")
+	says(t, listed(e, small, untimed...), "faults=crash clients=3", "SAFE assumes that the model works", "!the product works")
+	says(t, listed(e, small, untimed...), "faults=crash nodes=2", "--nodes 2 has no effect", "SAFE assumes that the product works")
 }
 
 func TestOnlyTheLibrarysFencingByAFlagAddsAPrecondition(t *testing.T) {
