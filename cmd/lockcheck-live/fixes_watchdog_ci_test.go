@@ -15,8 +15,8 @@ var watchdogFixes = []fixTrial{
 		"create the lock with thread_local=False, and let a watchdog thread call its reacquire()",
 	}},
 	{"Spring: your own renewals", trySpringRenewals, []string{
-		"call renewLock() from your own task, catch its errors, and cancel the task before unlock()",
-		"set no renewal task scheduler. Call renewLock() from your own task, catch its errors, and cancel the task before unlock()",
+		"call renewLock(key) from your own task, or renewLock(key, lease) if you acquire with a lease. Catch its errors, and cancel the task before unlock()",
+		"set no renewal task scheduler. Call renewLock(key) from your own task, or renewLock(key, lease) if you acquire with a lease. Catch its errors, and cancel the task before unlock()",
 	}},
 }
 
@@ -59,4 +59,18 @@ func trySpringRenewals(t *testing.T) {
 		must(fmt.Sscan(string(must(cmd.Output())(t)), &renewedAgain))(t)
 		return !renewedAgain
 	})
+
+	// Since Spring 7, a lock can have a longer lease than its registry.
+	dir = spring7(t)
+	expectCure(t, "lease in renewLock", func(fixed bool) bool {
+		r.do("FLUSHALL")
+		cmd := exec.Command("java", "-cp", dir+":"+dir+"/lib/*", "OwnLease", s.Addr, strconv.FormatBool(fixed))
+		must(cmd.Output())(t)
+		return r.do("TTL", "locks:job").(int64) <= 3600
+	})
 }
+
+var spring7 = fixture("spring7", `cp testdata/fixes/spring7/* "$OUT"
+	cd "$OUT"
+	mvn -q -B dependency:copy-dependencies
+	javac -Xlint:all -cp 'lib/*' *.java`)

@@ -140,6 +140,9 @@ not-applicable:
 not-modelled: [stale-leader]
 caveats:
   - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+conditions:
+  - when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
+    assumes: the token is the ModifyIndex of the key while it has your session, not its LockIndex
 recipe: consul-go
 verdict: unsafe
 repairs:

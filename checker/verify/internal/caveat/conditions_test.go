@@ -44,6 +44,7 @@ func conditionsAbout(r *report.Report, words ...string) (texts []string) {
 func TestFencedLockNamesItsTokenOnce(t *testing.T) {
 	const script = "the token comes from the script that sets the key, not from a later INCR"
 	const czxid = "the token is the czxid of the holder's znode, not its sequence number"
+	const modifyIndex = "the token is the ModifyIndex of the key while it has your session, not its LockIndex"
 	for _, c := range []struct {
 		name   string
 		params flags
@@ -54,6 +55,8 @@ func TestFencedLockNamesItsTokenOnce(t *testing.T) {
 		{"zkqueue-fencing", nil, czxid},
 		{"curator", nil, czxid},
 		{"kazoo", flags{"token": "sequence"}, "the lock's parent znode is never removed"},
+		{"consul", nil, modifyIndex},
+		{"consul-go", nil, modifyIndex},
 		{"redis", nil, "the token is issued only while the lock is yours"},
 		{"redisson", nil, "you use the token of RFencedLock.lockAndGetToken()"},
 		{"redisson-fenced", nil, "storage checks the token from lockAndGetToken(), and no unlock arrives after the same thread's next lock"},
@@ -65,7 +68,9 @@ func TestFencedLockNamesItsTokenOnce(t *testing.T) {
 		}
 
 		// --fail-on sees only caveats, so a released gate still passes.
-		isCaveat := func(caveat report.Caveat) bool { return caveat.Condition == script || caveat.Condition == czxid }
+		isCaveat := func(caveat report.Caveat) bool {
+			return slices.Contains([]string{script, czxid, modifyIndex}, caveat.Condition)
+		}
 		if slices.ContainsFunc(r.CaveatList, isCaveat) {
 			t.Errorf("%s has its token as a caveat", c.name)
 		}
@@ -73,6 +78,29 @@ func TestFencedLockNamesItsTokenOnce(t *testing.T) {
 
 	if got := conditionsAbout(checkLibrary(t, "ttl", verify.Request{Faults: "none"}), "token"); got != nil {
 		t.Errorf("without fencing: %q", got)
+	}
+}
+
+// --fail-on assumed rejects such a caveat.
+func TestParameterWithoutEffectAddsNoAssumption(t *testing.T) {
+	assumptions := func(params flags) report.CaveatList {
+		r := checkLibrary(t, "curator", verify.Request{Fencing: true, Faults: "none", Params: params})
+		return r.CaveatList.Of(report.CaveatAssumed)
+	}
+	if got := assumptions(flags{"parent": "kept"}); len(got) != 0 {
+		t.Errorf("with czxids, the parent does not matter, but SAFE assumes %v", got)
+	}
+	if got := assumptions(flags{"parent": "kept", "token": "sequence"}); len(got) != 1 {
+		t.Errorf("a modified product assumes %v, want the model's assumption", got)
+	}
+}
+
+func TestRestartOfRedisNamesPersistence(t *testing.T) {
+	for name, want := range map[string]string{"ttl": "appendfsync always", "ttl-fencing": "appendfsync always", "redlock": "--restart delayed"} {
+		r := checkLibrary(t, name, verify.Request{Faults: "restart=1", Properties: []string{"no-stale-write"}})
+		if !strings.Contains(r.OnlyIf, "appendonly yes") || !strings.Contains(r.OnlyIf, want) {
+			t.Errorf("%s is unsafe only if %q", name, r.OnlyIf)
+		}
 	}
 }
 

@@ -1,6 +1,8 @@
 package exposure_test
 
 import (
+	"os"
+	"path/filepath"
 	"reflect"
 	"testing"
 
@@ -112,5 +114,22 @@ func TestRepairAnswersTheViolationThatACheckShows(t *testing.T) {
 	}
 	if got, want := explain(t, "ttl", req).Fix, r.Exposure.Fix; got.Flags != want.Flags || got.Title != want.Title {
 		t.Errorf("explain gives %+v, and check %+v", got, want)
+	}
+}
+
+// A call's own lease overrides that of Spring's registry, so raising expireAfter would not help.
+func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
+	for code, want := range map[string]string{
+		`registry.obtain("job").lock(Duration.ofMinutes(10));`:           "lock.ttl",
+		`new RedisLockRegistry(redis, "locks", Duration.ofMinutes(10));`: "expireAfter",
+	} {
+		file := filepath.Join(t.TempDir(), "Job.java")
+		if err := os.WriteFile(file, []byte("RedisLockRegistry registry;\n"+code), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		r := check(t, "spring-redis", verify.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
+		if lease := r.Exposure.Lease; lease == nil || lease.Option != want {
+			t.Errorf("%s: got %+v, want %s", code, lease, want)
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"lockcheck/checker"
@@ -49,12 +50,24 @@ func longerLease(ctx context.Context, check subject.Check) (*report.LongerLease,
 
 	option := limits.OptionFor(check, lease.Flag)
 	return &report.LongerLease{
-		Option:       cmp.Or(option.Argument, option.Name),
+		Option:       nameInFiles(check, lease.Flag, cmp.Or(option.Argument, option.Name)),
 		Value:        longer.String(),
 		Work:         work.Text,
 		StopsRenewal: option.Sets["renewal"] == "off",
 		Claim:        repaired.Claim("", false, nil),
 	}, nil
+}
+
+// nameInFiles returns the key that gives a flag its value in the request's files, if that does not end in
+// the option's name, or else that name. A call's own lease can override the option, as it does in Spring.
+func nameInFiles(check subject.Check, flag, option string) string {
+	for _, source := range check.Request.Sources {
+		hasOtherName := !strings.HasSuffix(strings.ToLower(source.Key), strings.ToLower(option))
+		if source.Flags[flag] != "" && hasOtherName {
+			return source.Key
+		}
+	}
+	return option
 }
 
 // givenWork returns how long the whole job takes, and whether the request says so.
