@@ -25,6 +25,8 @@ var (
 		"$OUT/venv/bin/pip" install -q --target "$OUT/venv/old" redis==2.10.6
 		sed 's,ttl_ms / 1000,&\, lock_class=redis.lock.Lock,; /^from redis/d; s/, retry=.*/)/' "$OUT/redis_lock.py" >"$OUT/venv/old/without_lua.py"
 		sed 's/suppress(.*)/suppress()/' "$OUT/redis_lock.py" >"$OUT/venv/exits_on_error.py"
+		sed 's/^    time.sleep.*/&\n    with socket.socket() as probe:\n        if probe.connect_ex((host, int(port))) == errno.ECONNREFUSED:\n            break/; 1i import errno, socket' \
+			"$OUT/redis_lock.py" >"$OUT/venv/fails_open.py"
 		sed '/"acquired/i import time; [time.sleep(0.1) for _ in range(15)]' "$OUT/kazoo_lock.py" >"$OUT/venv/slow_kazoo.py"`)
 	node = fixture("node", `cp examples/node/*.js* "$OUT"
 		cd "$OUT"
@@ -81,6 +83,16 @@ func TestGuideWrapperRetries(t *testing.T) {
 	const flags = "--target redis --runs 1 --replay acquire.1:lose-response"
 	expectOutput(t, flags, example(t, "venv/exits_on_error.py"), 0, `Untried a retry after a failed acquire, because the command exited in acquire.1:lose-response`)
 	expectOutput(t, flags, example(t, "redis_lock.py"), 0, `Untried every other schedule`)
+}
+
+// The wrapper's copy goes on without the lock if Redis refuses a connection, but not after a reset.
+func TestOnlyDownRefusesConnections(t *testing.T) {
+	t.Parallel()
+	const replay = "--target redis --runs 1 --replay acquire.1:"
+	failsOpen := example(t, "venv/fails_open.py")
+	liveTest{flags: replay + "down:800ms", command: failsOpen, want: []string{exclusion}}.check(t)
+	liveTest{flags: replay + "refuse:800ms", command: failsOpen}.check(t)
+	liveTest{flags: replay + "down:800ms", command: example(t, "redis_lock.py")}.check(t)
 }
 
 func TestExamples(t *testing.T) {

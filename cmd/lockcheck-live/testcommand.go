@@ -38,8 +38,9 @@ func testCommand() *cobra.Command {
 		Short: "Test your own lock code, in any language, under faults",
 		Long: `test runs several copies of COMMAND against real servers, through proxies, and
 tries faults at each exchange of a normal run: a lost or delayed request or
-response, a partition, SIGSTOP, SIGKILL, and a reset of the holder's idle
-connection. With crash and delay, two waiters race for a dead holder's lock.
+response, a partition, refused connections, SIGSTOP, SIGKILL, and a reset of the
+holder's idle connection. With crash and delay, two waiters race for a dead
+holder's lock.
 
 COMMAND gets LOCK_ADDR (host:port), LOCK_NAME and LOCK_TTL_MS. With several
 servers it gets LOCK_ADDRS, separated by commas, instead of LOCK_ADDR.
