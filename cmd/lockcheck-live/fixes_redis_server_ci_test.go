@@ -91,7 +91,7 @@ func replicationLink(t *testing.T, primary string) (link *proxy.Proxy, host, por
 	return link, host, port
 }
 
-// TestRedisFailover runs the table of docs/guides/adopt-fencing.md. One of two replicas is cut
+// TestRedisFailover runs the table of docs/catalogue/fixes.md. One of two replicas is cut
 // off, A acquires the lock, and a replica is promoted.
 func TestRedisFailover(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
@@ -101,7 +101,7 @@ func TestRedisFailover(t *testing.T) {
 		wait          int
 		promotesOther bool
 	}
-	guide := readFile(t, "../../docs/guides", "adopt-fencing.md")
+	page := readFile(t, "../../docs/catalogue", "fixes.md")
 	concurrently(t, 3, map[string]setup{
 		"persistence": {config: []any{"appendonly", "yes", "appendfsync", "always"}},
 		// The long lag keeps load from ending the window.
@@ -141,8 +141,8 @@ func TestRedisFailover(t *testing.T) {
 			outcome = "**A's stale write lands**"
 		}
 		_, name, _ := strings.Cut(strings.ReplaceAll(t.Name(), "_", " "), "/")
-		if row := fmt.Sprintf("| %s | %s |", name, outcome); !strings.Contains(guide, row) {
-			t.Errorf("the guide has no row %s", row)
+		if row := fmt.Sprintf("| %s | %s |", name, outcome); !strings.Contains(page, row) {
+			t.Errorf("the manual has no row %s", row)
 		}
 	})
 }

@@ -56,7 +56,7 @@ func tryCzxid(t *testing.T) {
 	expectNoHarm(t, "the czxid", staleWriteLands(t, oldCzxid, czxid))
 }
 
-// Nobody deletes the parent here: Curator creates a container, which the server removes once it is idle.
+// Nobody deletes the parent here: Curator creates a container, which the server removes if it finds it empty.
 func tryCuratorsParent(t *testing.T) {
 	dir := javaFixes(t)
 	cmd := exec.Command("java", "-cp", dir+":"+dir+"/lib/*", "CuratorTokens", startServer(t, server.ZooKeeper.Stock()).Addr)
