@@ -76,7 +76,7 @@ func (b reportBuilder) onlyIf() string {
 
 // changesDesign reports whether a parameter may make the lock fail for another reason.
 func (b reportBuilder) changesDesign(changed report.ChangedSetting) bool {
-	isSizeOrJob := slices.Contains([]string{"clients", "workload", "writes", "reads"}, changed.Flag)
+	isSizeOrJob := slices.Contains([]string{"clients", "nodes", "workload", "writes", "reads"}, changed.Flag)
 	return !isSizeOrJob && changed != b.report.Config.Fencing
 }
 

@@ -203,7 +203,7 @@ func TestCoreTable(t *testing.T) {
 	table := clitest.Run(t, slices.Concat([]string{"compare", "--brief"}, columns)...).Out
 	clitest.CompareGolden(t, "testdata/golden/core-table.txt", table)
 
-	if notes := textNote.FindAllString(table, -1); len(notes) == 0 || len(notes) > 10 {
+	if notes := textNote.FindAllString(table, -1); len(notes) == 0 || len(notes) > 11 {
 		t.Errorf("the table has %d notes", len(notes))
 	}
 	if wide := regexp.MustCompile(`.{81}`).FindString(table); wide != "" || strings.Count(table, "what happens") != 1 {

@@ -5,7 +5,7 @@
   <version>0</version>
   <dependencies>
     <dependency><groupId>org.springframework.integration</groupId><artifactId>spring-integration-redis</artifactId><version>7.2.1</version></dependency>
-    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>7.0.0</version></dependency>
+    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
   </dependencies>
   <build>
     <plugins>
