@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 var django = fixture("django", `python3 -m venv "$OUT"
@@ -13,6 +15,7 @@ var django = fixture("django", `python3 -m venv "$OUT"
 
 // This is why --config refuses such a call: the second argument is the version of the key.
 func TestDjangoLockExpiresOnlyWithTimeout(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
 	s, r := stockRedis(t)
 	must(exec.Command(filepath.Join(django(t), "bin/python"), "testdata/fixes/django_lock.py", s.Addr).Output())(t)
