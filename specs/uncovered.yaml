@@ -69,7 +69,7 @@
       beside: [Redlock]
       does: changes how long a waiter's own keys can block its retries, which has no bound with -1
       affects: takeover
-      advice: Keep the default, and call acquire() again when it gives up.
+      advice: Unless it is the default of 10, remove it, and call acquire() again when it gives up.
 
 - entries: [redlock-rb]
   source: leandromoreira/redlock-rb lib/redlock/client.rb

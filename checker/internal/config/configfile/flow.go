@@ -35,7 +35,7 @@ func (f *valueFlow) assignmentOf(s *Setting) *assignment {
 }
 
 // IsWrappersArgument reports whether a setting, or the constant that it declares, is an argument of a
-// call that is named like a lock and is declared in another file, as in Lock(r, "job", ex=30).
+// call that the file imports and whose name says that it acquires a lock, as in Lock(r, "job", ex=30).
 func (d Document) IsWrappersArgument(s *Setting) bool {
 	f := d.flow
 	if f == nil || f.assignmentOf(s) == nil {
@@ -48,17 +48,23 @@ func (d Document) IsWrappersArgument(s *Setting) bool {
 	return f.isInWrapperCall(name)
 }
 
-// wrapperName matches Lock, RedisLock and acquire_lock, but not block, unlock or lock_key.
-var wrapperName = pattern(`(^|_)(lock|mutex)$|(Lock|Mutex)$`)
+// acquiringName matches Lock, RedisLock and acquire_lock. It lists the prefixes, because a name
+// such as release_lock or extend_lock must not excuse a lock of two steps.
+var acquiringName = pattern(`(?i)^((try|acquire|with|new|red|redis|distributed)_?)*(lock|mutex)$`)
 
 func (f *valueFlow) isInWrapperCall(i int) bool {
 	open := f.callAround(i)
 	callee := f.at(open - 1).text
-	if !f.at(open).is("(") || !wrapperName().MatchString(callee) {
+	if !f.at(open).is("(") || !acquiringName().MatchString(callee) {
 		return false
 	}
-	// The file's own function or class may be the very lock whose calls were read.
-	return !f.declaresFunctionNamed(callee) && !f.names.types[callee]
+
+	// Anything that the file does not import may be the very lock whose calls were read.
+	imported := callee
+	if f.at(open - 2).is(".") {
+		imported = f.at(open - 3).text
+	}
+	return f.imports.paths[imported] != ""
 }
 
 func (f *valueFlow) isNoLease(s *Setting, spec *specs.Call) bool {

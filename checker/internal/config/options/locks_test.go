@@ -53,6 +53,7 @@ var leaseCalls = []scenario{
 	redisPy(djangoCaches+"caches['b'].lock('a', 2, 9)", "--ttl 9s | !caveat"),
 	redisPy(djangoCaches+"caches['b'].client.get_client().lock('a', 9)", "--ttl 9s"),
 	redisPy("clients[0].lock('a', 9)", "--ttl 9s"),
+	redisPy("import redis\ncaches = {'b': redis.Redis()}\ncaches['b'].lock('a', 9)", "--ttl 9s"),
 	spring("DistributedLock l = find();\nl.lock(Duration.ofSeconds(9));", "--ttl 9s | without a lease gets that of its registry"),
 	spring("static final Duration TTL = Duration.ofSeconds(9);\nregistry.obtain(a).tryLock(WAIT, TTL);", "--ttl 9s"),
 	spring("find().tryLock(Duration.ZERO, Duration.ofSeconds(9));", "--ttl 9s"),

@@ -93,7 +93,8 @@ func (v *view) separateExpiry() *report.SourceError {
 		return nil
 	}
 	l := v.selectedLocks[0]
-	return l.call().errorf("%s gets its expiry in a second command, on line %d, so a crash between the two leaves it stuck; set both in one command", l.name(), l.ExpiredAt)
+	return l.call().errorf("%s gets its expiry in a second command, on line %d, so a crash between the two leaves it stuck; set both in one command, "+
+		"or if it is only a marker, select the line of your lock's lease, as in FILE#L12", l.name(), l.ExpiredAt)
 }
 
 // reportUnmodelled adds what the files show beyond the model, but does not refuse them for every check.

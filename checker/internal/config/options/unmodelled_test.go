@@ -17,6 +17,7 @@ func TestKeyIsShownBesideTheLease(t *testing.T) {
 		one("redis", "a.py", "r.set(key, 'hunter2', nx=True, ex=9)", "--ttl 9s"+noKey),
 		one("redis", "a.py", "r.set(os.getenv('K', 'hunter2'), t, nx=True, ex=9)", "--ttl 9s"+noKey),
 		one("redis", "a.py", "r.set(f'{a}{b}', t, nx=True, ex=9)", "--ttl 9s"+noKey),
+		one("redis", "a.js", "const CMD = ['SET', 'hunter2', t, 'NX', 'EX', '9']\nr.sendCommand(CMD)", "--ttl 9s"+noKey),
 		nodeRedlock("redlock.acquire([], 9000)", "--ttl 9000ms"+noKey),
 	} {
 		s.check(t)
@@ -136,6 +137,7 @@ class A {
 
 func TestLocksWithoutTakeoverTime(t *testing.T) {
 	const fair, twoSteps = "getFairLock creates a fair lock", "in a second command"
+	const wrappers = "import locks\nfrom locks import Lock, block, extend_lock, release_lock, unlock\n"
 	const setThenExpire = pythonClient + "LOCK_EX = 9\nr.setnx(k, t)\nr.expire(k, LOCK_EX)\n"
 	for _, s := range []scenario{
 		redisson("client.getFairLock(a).lock();", fair),
@@ -151,10 +153,14 @@ func TestLocksWithoutTakeoverTime(t *testing.T) {
 		one("redis", "a.py", "r.eval(release)\nr.set(k, t, nx=True)\nr.pexpire(k, 9)", twoSteps+", on line 3"),
 		one("redis", "a.go", goClient+"r.SetNX(ctx, k, t, 0)\nr.Expire(ctx, k, ttl)", twoSteps),
 		one("redis", "a.py", setThenExpire, twoSteps),
-		one("redis", "a.py", setThenExpire+"Lock(r, k, ex=LOCK_EX)", ""),
-		one("redis", "a.py", setThenExpire+"locks.acquire_lock(k, LOCK_EX)", ""),
-		one("redis", "a.py", setThenExpire+"Lock(r, k)", twoSteps),
-		one("redis", "a.py", setThenExpire+"unlock(k, LOCK_EX)\nblock(LOCK_EX)", twoSteps),
+		one("redis", "a.py", setThenExpire+wrappers+"Lock(r, k, ex=LOCK_EX)", ""),
+		one("redis", "a.py", setThenExpire+wrappers+"locks.acquire_lock(k, LOCK_EX)", ""),
+		one("redis", "a.py", setThenExpire+wrappers+"Lock(r, k)", twoSteps),
+		one("redis", "a.py", setThenExpire+wrappers+"unlock(k, LOCK_EX)\nblock(LOCK_EX)", twoSteps),
+		one("redis", "a.py", setThenExpire+wrappers+"release_lock(k, LOCK_EX)\nextend_lock(k, LOCK_EX)", twoSteps),
+		one("redis", "a.py", setThenExpire+"Lock = namedtuple('Lock', 'key ex')\nLock(k, LOCK_EX)", twoSteps),
+		one("redis", "a.js", "const r = new Redis(), LOCK_EX = 9\nconst acquireLock = (k, ttl) => { r.setnx(k, 1); r.expire(k, ttl) }\nacquireLock(k, LOCK_EX)", twoSteps),
+		one("redis", "a.py", setThenExpire+"Locker(r, k, ex=LOCK_EX)", "select the line of your lock's lease"),
 		one("redis", "a.py", setThenExpire+"def acquire_lock(k, ex=LOCK_EX):\n    pass\nacquire_lock(k, LOCK_EX)", twoSteps),
 		one("redis", "a.py", setThenExpire+"class Lock:\n    pass\nLock(k, LOCK_EX)", twoSteps),
 		one("redis", "a.py", pythonClient+"r.setnx(k, t)\nr.eval(script)", ""),

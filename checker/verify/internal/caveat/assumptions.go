@@ -50,11 +50,6 @@ func (c check) restricted() report.Qualifier {
 	return report.Qualifier{Mark: report.Restricted, Why: text}
 }
 
-// hasParams reports whether the check has all these values of parameters.
-func (c check) hasParams(params map[string]string) bool {
-	return subject.Includes(c.Settings.Params, params)
-}
-
 // assumptions returns what a SAFE verdict takes for granted, in the order in which it is shown.
 func (c check) assumptions() report.CaveatList {
 	all := slices.Concat(c.defaultDurations(), c.jobTimeScope(), c.mainAssumption(), c.declaredCaveats())

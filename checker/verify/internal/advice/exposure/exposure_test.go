@@ -132,4 +132,14 @@ func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
 			t.Errorf("%s: got %+v, want %s", code, lease, want)
 		}
 	}
+
+	// Elsewhere the option keeps the name that released JSON has.
+	file := filepath.Join(t.TempDir(), "job.py")
+	if err := os.WriteFile(file, []byte("import redis\nr.set('job', t, nx=True, ex=30)"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	r := check(t, "redis", verify.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
+	if lease := r.Exposure.Lease; lease == nil || lease.Option != "PX" {
+		t.Errorf("for Redis: got %+v", lease)
+	}
 }

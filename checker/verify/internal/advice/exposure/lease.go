@@ -15,6 +15,7 @@ import (
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/model/murphi"
+	"lockcheck/specs"
 )
 
 // leaseStates bounds the searches of longerLease, which have at most one pause and one delay.
@@ -50,7 +51,7 @@ func longerLease(ctx context.Context, check subject.Check) (*report.LongerLease,
 
 	option := limits.OptionFor(check, lease.Flag)
 	return &report.LongerLease{
-		Option:       nameInFiles(check, lease.Flag, cmp.Or(option.Argument, option.Name)),
+		Option:       nameToRaise(check, option),
 		Value:        longer.String(),
 		Work:         work.Text,
 		StopsRenewal: option.Sets["renewal"] == "off",
@@ -58,16 +59,19 @@ func longerLease(ctx context.Context, check subject.Check) (*report.LongerLease,
 	}, nil
 }
 
-// nameInFiles returns the key that gives a flag its value in the request's files, if that does not end in
-// the option's name, or else that name. A call's own lease can override the option, as it does in Spring.
-func nameInFiles(check subject.Check, flag, option string) string {
+// nameToRaise returns the name of an option, or that of the call's argument that overrides it in the
+// request's files, as a lock's own lease does in Spring.
+func nameToRaise(check subject.Check, option specs.Option) string {
+	name := cmp.Or(option.Argument, option.Name)
+	letters := func(word string) string { return strings.ReplaceAll(subject.Fold(word), "-", "") }
 	for _, source := range check.Request.Sources {
-		hasOtherName := !strings.HasSuffix(strings.ToLower(source.Key), strings.ToLower(option))
-		if source.Flags[flag] != "" && hasOtherName {
+		_, argument, isArgument := strings.Cut(source.Key, ".")
+		hasOtherName := !strings.HasSuffix(letters(argument), letters(name))
+		if source.Option == option.Name && isArgument && hasOtherName {
 			return source.Key
 		}
 	}
-	return option
+	return name
 }
 
 // givenWork returns how long the whole job takes, and whether the request says so.
