@@ -42,7 +42,7 @@ func (t *Target) planAgain(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	return t.planSettled(req, reuse)
 }
 
-// planSettled plans a request that [Target.Resolve] would leave as it is.
+// planSettled plans a request whose files are read, and whose other values are settled.
 func (t *Target) planSettled(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	p, err := t.planAsMeant(req, reuse)
 	switch {

@@ -11,9 +11,6 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// A request for any number of clients, or for more than its model allows, is planned with the default
-// number. Package verdict decides it.
-
 // clientsFlag returns the parameter that sets the number of clients, or "".
 func (t *Target) clientsFlag() string {
 	if flag := t.FlagOf("clients"); flag != "" {
@@ -70,6 +67,7 @@ func (t *Target) mentionAnyClients(e *RequestError) *RequestError {
 }
 
 // liftClients moves a number of clients that needs a proof from the parameters to AnyClients.
+// Such a request is planned with the default number, and package verdict then tries the proof.
 func (t *Target) liftClients(req *Request) {
 	if len(req.Params) == 0 || t.Err() != nil {
 		return

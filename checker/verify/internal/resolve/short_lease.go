@@ -10,13 +10,14 @@ import (
 	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 )
 
 // FollowLease returns req with one more default in proportion to its lease, if err says that this
 // default does not fit. It also returns that flag, or "".
 func FollowLease(lock *source.Lock, req request.Request, err error) (changed request.Request, flag string) {
 	conflict, isConflict := errors.AsType[*murphi.DurationError](err)
-	lease := lock.FlagOf("lease")
+	lease := roles.Flag(lock.Model, "lease")
 	if !isConflict || lock.Entry == nil || req.Params[lease] == "" {
 		return req, ""
 	}
