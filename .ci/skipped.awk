@@ -16,8 +16,13 @@ function field(name) {
 	isOmittedPart = test ~ /\/[a-z]+_part$/ # package effort reports a smaller sample as such a subtest
 }
 
+test ~ /\// && !isOmittedPart {
+	group = name
+	sub(/\/[^\/]*$/, "", group)
+	hasSubtests[group] = 1
+}
 action == "output" && $0 ~ excuse { excused[name] = 1 }
-action == "pass" { passed++; hasPassedSubtest[parent] = 1 }
+action == "pass" && !hasSubtests[name] { passed++; hasPassedSubtest[parent] = 1 }
 action == "skip" && !excused[name] && !isOmittedPart { skipped[isWhole ? name : parent] = 1 }
 
 END {

@@ -57,7 +57,8 @@ func TestCIFailsIfAWholeTestIsSkipped(t *testing.T) {
 		"pass TestA; output TestB b_test.go:3: needs helm; skip TestB":     "TestB did not run",
 		"pass TestScripts/a; skip TestScripts/b; pass TestScripts":         "TestScripts/b did not run",
 		"skip TestA/large; pass TestA/small; pass TestA":                   "",
-		"skip TestA/large; skip TestA/small; pass TestA":                   "TestA did not run",
+		"pass TestB; skip TestA/x/y; pass TestA/x; pass TestA":             "TestA did not run",
+		"pass TestB; skip TestA/large; skip TestA/small; pass TestA":       "TestA did not run",
 		"skip TestA/exhaustive_part; pass TestA":                           "",
 		"output TestB b_test.go:3: needs -mutants; skip TestB":             "no test ran",
 	} {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"go/version"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -27,7 +28,9 @@ func TestReleaseFilesOpen(t *testing.T) {
 			}
 
 			samples := samplesOf(t, release)
-			passesStoredGoTests(t, samples)
+			if hasGoTests := version.Compare("go"+release, "go0.9.0") >= 0; hasGoTests {
+				passesStoredGoTests(t, samples)
+			}
 
 			// The commands share a cache, which must notice each edit.
 			t.Setenv("XDG_CACHE_HOME", t.TempDir())
@@ -185,20 +188,16 @@ func keyPaths(prefix string, value any) (paths []string) {
 	return paths
 }
 
-// passesStoredGoTests runs the Go tests among the samples, if there are any. They use the Go names
+// passesStoredGoTests runs the Go tests among the samples. They use the Go names
 // that their release added, and hold a table to its baseline.
 func passesStoredGoTests(t *testing.T, samples fs.FS) {
 	t.Helper()
-	tests, err := fs.Glob(samples, "*_test.go.txt")
-	noError(t, err)
-	if len(tests) == 0 {
-		return
-	}
-
 	dir := t.TempDir()
 	noError(t, os.CopyFS(dir, samples))
 	stored, err := fs.Glob(samples, "*.go.txt")
-	noError(t, err)
+	if len(stored) == 0 {
+		t.Fatalf("the samples have no Go files (%v)", err)
+	}
 	args := []string{"test"}
 	for _, name := range stored {
 		source := filepath.Join(dir, strings.TrimSuffix(name, ".txt"))

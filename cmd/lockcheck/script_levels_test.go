@@ -1,9 +1,11 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -23,6 +25,24 @@ func level(ts *testscript.TestScript, neg bool, args []string) {
 		}
 	}
 	ts.Fatalf("usage: level standard|extended|exhaustive")
+}
+
+// Such a test would pass in CI without running, and .ci/skipped.awk could not tell.
+func TestNoTestReturnsAtOnceBelowTheHighestLevel(t *testing.T) {
+	earlyReturn := regexp.MustCompile(`(?m)^func (Test\w+).*\n(\t(effort\.SkipBelow|t\.Parallel).*\n)*\tif !effort\.Includes\(t, effort\.Exhaustive\) \{.*\n\t\treturn`)
+	tests := 0
+	noError(t, filepath.WalkDir(repositoryRoot, func(path string, _ fs.DirEntry, err error) error {
+		if strings.HasSuffix(path, "_test.go") {
+			tests++
+			if match := earlyReturn.FindSubmatch(fileContents(t, path)); match != nil {
+				t.Errorf("%s: %s needs a sample for the level extended", path, match[1])
+			}
+		}
+		return err
+	}))
+	if tests == 0 {
+		t.Error("no test was read")
+	}
 }
 
 func TestNoScriptPassesAfterStopping(t *testing.T) {

@@ -97,6 +97,9 @@ func RowCount(t *testing.T, byLevel ...int) int {
 
 // LargeRows returns few below the level Exhaustive, and otherwise all.
 func LargeRows[T any](t *testing.T, few, all []T) []T {
+	if len(few) == 0 {
+		t.Fatal("the sample is empty, so CI would test nothing")
+	}
 	if sweepLevel() >= Exhaustive {
 		return all
 	}

@@ -179,8 +179,6 @@ func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
 		got := run(t, s, Options{Workers: 1, Memory: c.memory})
 		if each := (heap() - before) / c.n; each > c.maxEach || got.Tally().Expected != int(c.n) {
 			t.Errorf("%d bytes for each check; %+v", each, got.Tally())
-		} else {
-			t.Log(each)
 		}
 	}
 }

@@ -167,7 +167,7 @@ func numbers(text string) (all []float64) {
 }
 
 func TestEveryViewFitsAPage(t *testing.T) {
-	for _, name := range effort.LargeRows(t, coreModels[:2], coreModels) {
+	for _, name := range effort.LargeRows(t, []string{"redlock-clock-jump", "zkqueue"}, coreModels) {
 		for _, view := range cli.GraphViews {
 			got := clitest.Run(t, "graph", name, "--what", view, "--format", "dot")
 			if got.Exit != cli.ExitOK || regexp.MustCompile(`[^\w-](size|dpi|ratio)=`).MatchString(got.Out) {

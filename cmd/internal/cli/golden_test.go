@@ -23,6 +23,7 @@ func TestGolden(t *testing.T) {
 		{"lease-unguarded.dot", "graph lease --rounds 1 --guard none --what trace"},
 		{"ttl-brief.txt", "check ttl --brief"},
 		{"redlock-lanes.dot", "graph redlock --nodes 3 --faults delay --format dot"},
+		{"zkqueue-lanes.dot", "graph zkqueue --faults pause --format dot"},
 		{"redlock.mmd", "check redlock --nodes 3 --faults loss --property no-orphan-key --format mermaid"},
 		{"zkqueue.mmd", "check zkqueue --faults delay --format mermaid"},
 		{"etcd.mmd", "check etcd --faults loss --format mermaid"},

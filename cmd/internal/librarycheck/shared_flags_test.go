@@ -63,7 +63,8 @@ func TestSharedFlagsReachEveryLock(t *testing.T) {
 		if f.only != nil {
 			locks = f.only
 		}
-		inTurn := []string{locks[i%len(locks)]}
+		affected := slices.DeleteFunc(slices.Clone(locks), func(lock string) bool { return f.staysSafe[lock] != "" })
+		inTurn := []string{affected[i%len(affected)]}
 		for _, lock := range effort.LargeRows(t, inTurn, locks) {
 			t.Run(f.flag+"/"+lock, func(t *testing.T) {
 				with, verdicts := f.with, map[string]cli.Exit{f.safe: 0, f.unsafe: cli.ExitUnsafe}
