@@ -1,6 +1,6 @@
 # Runs the functions step_NAME of .ci/run, in turn or side by side. The first failure ends all.
 
-root=$PWD
+scripts=$PWD/.ci
 work=$(mktemp -d)
 job_logs=() # of the running background jobs, by process id
 
@@ -77,6 +77,6 @@ test_pattern() {
 tests_without_skips() {
 	local events
 	events=$(mktemp -p "$work")
-	"$root/.ci/tool" gotestsum --format standard-quiet --hide-summary skipped --jsonfile "$events" -- "${@:2}"
-	awk -v excuse="$1" -f "$root/.ci/skipped.awk" "$events"
+	"$scripts/tool" gotestsum --format standard-quiet --hide-summary skipped --jsonfile "$events" -- "${@:2}"
+	awk -v excuse="$1" -f "$scripts/skipped.awk" "$events"
 }
