@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/html"
 )
 
@@ -53,6 +54,7 @@ func TestComparisonPageDrawsTheRuns(t *testing.T) {
 // A page is never longer than asked; what is left out is said, and it is first
 // what is as expected.
 func TestComparisonPageStaysBelowItsSize(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	c := manyChecks(6, 40)
 	for i := range 3 {
 		c.Checks[i].Differences = nil

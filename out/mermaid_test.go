@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/mermaid"
 )
 
@@ -49,6 +50,7 @@ func TestMermaidTellsEveryStep(t *testing.T) {
 
 // A run that is too long for Mermaid is shortened, and says so.
 func TestMermaidStaysDrawable(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, steps := range []int{3, 50, 1000} {
 		r := longReport(steps)
 		text := mermaid.Diagram(r, r.Violation())

@@ -46,6 +46,7 @@ func (l *rowLock) prepare(ctx context.Context, label string) (err error) {
 }
 
 func TestRequestThatResemblesAnEarlierOneGetsFaults(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	o := locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Loss, locksim.Crash}, Allow: []locksim.Property{locksim.NoStaleWrite}}
 	for _, requests := range []string{"GET SET GET", "GET SET . GET", "SET GET GET", "SET GET . GET", "SET GET SET GET"} {
 		t.Run(requests, func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
 	"lockcheck/out"
 	"lockcheck/specs/gomodels"
@@ -60,6 +61,7 @@ func mine[S any](m *gomodel.Model[S]) []locktest.Lock {
 }
 
 func TestCompareMixesLanguages(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	locks := []locktest.Lock{
 		locktest.Model("fenced", gomodels.TTLFencing()), locktest.Protocol("ttl"), locktest.Model("queue", gomodels.ZooKeeperQueue()),
 	}

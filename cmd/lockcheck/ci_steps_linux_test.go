@@ -8,9 +8,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 func TestCIStepRunner(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, program := range []string{"bash", "renice"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skip(err)
@@ -78,6 +81,7 @@ func TestCIFailsIfAWholeTestIsSkipped(t *testing.T) {
 }
 
 func TestCIRunsTestsAsAUser(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, program := range []string{"bash", "git", "tar"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skip(err)

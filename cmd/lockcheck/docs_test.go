@@ -179,6 +179,7 @@ func anchors(page string) (names []string) {
 
 // Messages, help texts and comments name pages by their path in the repository.
 func TestDocsNamedInSourcesExist(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	page := regexp.MustCompile(`\bdocs/[a-z/-]+\.md`)
 	found := 0
 	noError(t, filepath.WalkDir("../..", func(path string, entry fs.DirEntry, err error) error {

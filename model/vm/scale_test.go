@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // longModel is a generated model that repeats one construct; # stands for the
@@ -39,6 +41,7 @@ rule begin x := 1 - x; a[x] := true; end;
 
 // Allocation stands in for time, which a test cannot measure reliably.
 func TestLongModelsLoadInLinearSpace(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	allocated := func(text string) uint64 {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

@@ -55,6 +55,7 @@ func outcome(t testing.TB, text string, target *verify.Target) (string, bool) {
 }
 
 func TestEveryFieldOfTheRunIsValidated(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	// Fields that say nothing about the run, and configurations that also allow it.
 	harmless := regexp.MustCompile(`^(#meta\.lockcheck\.)?(tool|model|assumptions|covers|rules|transitions|depth|limit|properties |properties\[1|#meta\.[fsd]|` +
 		`config\.(ranks|symmetry) = false|config\.params\.room gone|property = null)|^(|#meta|#meta\.lockcheck(\.property)?|properties\[0\](\.trace)?) with more`)
@@ -82,6 +83,7 @@ func TestEveryFieldOfTheRunIsValidated(t *testing.T) {
 }
 
 func TestChangedModel(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ name, from, to, want string }{
 		{"sentence", `C1 say "{c} enters"`, `L9 say "{c} acquires"`, "^unsafe .*another version"},
 		{"start state", `"empty"`, `"initial"`, "^unsafe"},

@@ -8,9 +8,11 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
+	"lockcheck/model/effort"
 )
 
 func TestPacedRunsReplay(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct {
 		name     string
 		request  verify.Request

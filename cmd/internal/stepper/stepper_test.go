@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 func transcript(t *testing.T, commands string) string {
@@ -25,6 +26,7 @@ func transcript(t *testing.T, commands string) string {
 }
 
 func TestEachStepCostsTheSame(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	cost := func(steps int) float64 {
 		return testing.AllocsPerRun(1, func() { transcript(t, strings.Repeat("1\n", steps)) })
 	}

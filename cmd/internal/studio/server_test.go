@@ -146,6 +146,7 @@ func TestTheSecretOpensEverything(t *testing.T) {
 }
 
 func TestRequestsAreBounded(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	s, url := serve(t, "")
 	if w := post(t, url+"api/check", strings.Repeat(" ", engine.MostBytes+1)); w.StatusCode != http.StatusRequestEntityTooLarge {
 		t.Errorf("a large body: %s", w.Status)
@@ -243,6 +244,7 @@ type disconnectingClient struct {
 func (c disconnectingClient) Flush() { c.cancel() }
 
 func TestDisconnectCancelsTheCheck(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	s, url := serve(t, "")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()

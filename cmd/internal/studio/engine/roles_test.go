@@ -122,6 +122,7 @@ func TestConventionalNames(t *testing.T) {
 
 // In every spec with a lease, a long pause shows A's lease and a second holder.
 func TestEveryLeaseSpecHasATimeline(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	c, err := catalog()
 	if err != nil {
 		t.Fatal(err)

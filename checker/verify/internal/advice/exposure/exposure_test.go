@@ -119,6 +119,7 @@ func TestRepairAnswersTheViolationThatACheckShows(t *testing.T) {
 
 // A call's own lease overrides that of Spring's registry, so raising expireAfter would not help.
 func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for code, want := range map[string]string{
 		`registry.obtain("job").lock(Duration.ofMinutes(10));`:           "lock.ttl",
 		`new RedisLockRegistry(redis, "locks", Duration.ofMinutes(10));`: "expireAfter",
