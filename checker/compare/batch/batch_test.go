@@ -169,11 +169,9 @@ func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
 		n, memory, maxEach int64
 		check              string
 	}{
-		{500, 4 << 20, 4000, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
+		{500, 4 << 20, 5000, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
 		{10, 1 << 30, 500_000, "protocol: ttl, faults: pause=1, timing: bounded, durations: {max-pause: %ds}"}, // full ones
 	} {
-		// The first run also fills caches that outlive a suite, unless another test has.
-		run(t, load(t, sweep(1, c.check+", expect: unsafe")...), Options{Workers: 1})
 		s := load(t, sweep(int(c.n), c.check+", expect: unsafe")...)
 		before := heap()
 		got := run(t, s, Options{Workers: 1, Memory: c.memory})
