@@ -54,6 +54,10 @@ func TestCutSearches(t *testing.T) {
 		newCutCase("expect-safe", unreported+" --faults pause"),
 		newCutCase("expect-no-data-loss", "lock-file-fenced --faults pause --clients any"),
 	}
+	prolonged := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[20s, inf)")...) // only its slowest takeover is late
+	for _, form := range []string{"check", "suite"} {
+		cases = append(cases, newCutCase(form, prolonged+" --max-failover 40s"))
+	}
 	for _, form := range cutForms {
 		cases = append(cases, newCutCase(form, slowJob))
 	}
@@ -200,6 +204,9 @@ func (c cutCase) cutEachSearch(t *testing.T, random *rand.Rand) {
 	every := int64(12)
 	if *cutRequests > 0 {
 		every = 40
+	}
+	if c.flags["max-failover"] != "" { // the searches for the slowest takeover follow a bisection
+		every = searches + 1
 	}
 	for n := int64(1); n <= searches; n += 1 + 2*(n/every)*(n/every) {
 		for _, k := range []cut{{n, 0, false}, {n, random.Int64N(12), true}} {

@@ -46,9 +46,16 @@ func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
 		c.check(t, extended)
 	}
 
-	// A waiter that may stop retrying lets the lease expire in some run, which the guide states as a limit.
+	// A waiter that may stop retrying lets the lease expire in some runs, but not in the slowest.
 	irregular := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, inf)")...)
-	timingCase{check, cli.ExitOK, "is not too short", blocked}.check(t, irregular)
+	for _, c := range []timingCase{
+		{check, cli.ExitUnsafe, "the run in your model", blocked},
+		{"compare FILE --no-cache --fencing --max-failover 40s --expect safe", cli.ExitUnsafe, "more than 40s", ""},
+		{"threshold FILE --fencing --max-failover 40s", cli.ExitOK, "your settings do not meet", ""},
+		{"graph FILE --fencing --max-failover 40s", cli.ExitOK, "still blocked", ""},
+	} {
+		c.check(t, irregular)
+	}
 
 	// A paused holder keeps this lock for good, but a crash frees it at once.
 	freedByCrash := editedFile(t, extended, [2]string{"!paused[c] ==> begin reset(c);", "!paused[c] ==> begin if holds(c) then undefine holder; end; reset(c);"})

@@ -17,6 +17,15 @@ func (m *Model) FaultKinds() []string {
 	return kinds
 }
 
+// DefaultFaultKinds returns the kinds of fault that a check without a choice of faults uses.
+func (m *Model) DefaultFaultKinds() []string {
+	if m.Head.DefaultFaults != nil {
+		return m.Head.DefaultFaults
+	}
+	isOff := func(kind string) bool { return slices.Contains(m.Head.OffByDefault, kind) }
+	return slices.DeleteFunc(m.FaultKinds(), isOff)
+}
+
 // AllRules returns the start states, rules and properties of a checked model.
 func (m *Model) AllRules() []*Rule { return slices.Concat(m.Starts, m.Rules, m.Properties) }
 

@@ -155,12 +155,12 @@ func takeoverSentences(t *report.Tolerances) (sentences []string) {
 
 	// If no wait is known, the lock's safety model still gives a lower bound.
 	worst := a.WorstWait()
-	waitKnown := worst.Longest != "" || worst.Never
+	waitKnown := worst.Longest != "" || worst.Never || worst.Exceeds != ""
 	if !waitKnown {
 		sentences = append(sentences, prose.Sentence(earliestTakeover(t.Takeover)))
 	}
 
-	sentences = append(sentences, joined(fasterTakeover(a), a.ProlongedText()))
+	sentences = append(sentences, prose.Sentence(a.DeclaredText()), joined(fasterTakeover(a), a.ProlongedText()))
 	return nonEmpty(sentences...)
 }
 
@@ -186,6 +186,8 @@ func waitText(w report.Wait, ownRetry bool) string {
 	switch {
 	case w.Never:
 		return "the lock stays blocked until someone deletes it"
+	case w.Exceeds != "":
+		return "the lock can be blocked for more than " + w.Exceeds
 	case w.Unknown != "":
 		return "the wait is unknown: " + w.Unknown
 	case w.Shortest != "":
@@ -205,6 +207,9 @@ func waitText(w report.Wait, ownRetry bool) string {
 
 	if len(parts) == 0 {
 		return "another client takes over at once"
+	}
+	if w.AtMost {
+		return "the wait is at most " + strings.Join(parts, " plus ")
 	}
 	return "the wait is up to " + strings.Join(parts, " plus ")
 }

@@ -5,6 +5,7 @@ package advicetest
 import (
 	"embed"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -57,6 +58,32 @@ var models embed.FS
 // Model is [Text] for one of the models in testdata, whose results are known in closed form.
 func Model(name string, pairs ...string) *verify.Target {
 	return Text(string(Must(models.ReadFile("testdata/"+name+".murphi"))), pairs...)
+}
+
+// Heartbeat is [Text] for the starter of that name. Its row expires after 28s to 32s, as it declares.
+func Heartbeat(pairs ...string) *verify.Target {
+	const file = "../../../../../specs/starter/heartbeat.murphi" // from a package in advice
+	return Text(string(Must(os.ReadFile(file))), pairs...)
+}
+
+// WithRules returns the pair for [Heartbeat] that adds rules for each client c.
+func WithRules(rules string) []string {
+	return []string{`  rule "Release"`, rules + "\n" + `  rule "Release"`}
+}
+
+// ExpirySetLater returns the pairs for [Heartbeat] with which a second request sets the expiry, as with
+// SETNX and EXPIRE. A crash between the two leaves a row that never expires.
+func ExpirySetLater() []string {
+	return []string{
+		"idle, working,", "idle, inserted, working,",
+		"  version: token_t; ", "  expires: boolean;\n  version: token_t; ",
+		"undefine holder; version := 0;", "undefine holder; expires := false; version := 0;",
+		"phase[c] := working;", "phase[c] := inserted; expires := false;",
+		"holds(c) & (TIMED", "holds(c) & expires & (TIMED",
+		`  rule "Work"`, `rule "SetExpiry"  --! delay [0, 1s] restarts "Expire"(c)
+			runs(c, inserted) ==> begin expires := true; phase[c] := working; end;
+			rule "Work"`,
+	}
 }
 
 // Text returns a model with pairs of old and new text replaced. It panics if an old text is missing.

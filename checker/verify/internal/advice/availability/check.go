@@ -126,9 +126,13 @@ func (q requirement) model(c *subject.Config, figures *report.Availability) (set
 	if err != nil || q.property != failsOver {
 		return s, err
 	}
-	overrulesDeclaration := !c.Library && figures.WorstWait().Never // see setBlocked
-	if overrulesDeclaration {
+
+	// The rules of a user's model can overrule its declaration; see [Confirmation.Correct].
+	switch worst := figures.WorstWait(); {
+	case !c.Library && worst.Never, worst.Exceeds != "":
 		return setup{file: declaredModel, params: map[string]string{"expires": "false"}, uses: s.uses}, nil
+	case worst.AtMost:
+		s.durations = map[string]string{"wait": worst.Longest}
 	}
 	return s.stepped(figures), nil
 }
@@ -155,9 +159,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 	if err != nil {
 		return nil, err
 	}
-	if confirmed.neverFreed {
-		setBlocked(figures)
-	}
+	confirmed.Correct(figures)
 
 	// `check k8s --outage 10s` does not ask about safety. That report then counts only if it has
 	// a violation, or if a limit ended a search that might have found one.
@@ -202,9 +204,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 		r.Notes = append(r.Notes, "whether these durations are safe without any fault is undecided; --timing bounded --faults none checks that")
 	}
 	addCaveats(r, conditions...)
-	if confirmed.neverFreed {
-		r.Notes = append(r.Notes, blockedNote)
-	}
+	r.Notes = append(r.Notes, confirmed.notes()...)
 	if r != safety {
 		completeLoopReport(c, r)
 	}
@@ -292,6 +292,9 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 	r = loop.Report(res)
 	r.Skipped = nil // the user did not ask about the loop's other properties
 	dropInternalCaveats(r)
+	if s.assumes == declarationSuffices {
+		return r, confirmed.assumes(), nil
+	}
 	return r, s.assumes, nil
 }
 

@@ -26,7 +26,7 @@ func TestDeclaredTakeoverMustNotPrecedeTheEarliest(t *testing.T) {
 		{"beyond what the search tries", "25h", "", "never", false},
 	} {
 		declared := &report.Availability{Longest: c.declared, Waits: []report.Wait{{Longest: c.declared, Setback: c.setback}}}
-		got, err := confirm(t.Context(), subject.Check{}, declared, c.earliest)
+		got, err := confirmEarliest(t.Context(), subject.Check{}, declared, c.earliest)
 		if (err != nil) != c.isRefused || got != (Confirmation{}) {
 			t.Errorf("%s: got %+v, %v", c.name, got, err)
 		}

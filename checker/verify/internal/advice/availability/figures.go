@@ -29,15 +29,7 @@ const (
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, c)
 	if !c.Library { // tests check the takeover times that the library declares
-		switch confirmed, contradiction := confirm(ctx, c, a, t.Takeover); {
-		case contradiction != nil:
-			setUnknown(a, contradiction)
-		case a.Longest != "" && (t.TakeoverUndecided || confirmed.limit != nil):
-			setUnknown(a, errUnconfirmed)
-		case confirmed.neverFreed:
-			setBlocked(a)
-			t.Request.Notes = append(t.Request.Notes, blockedNote)
-		}
+		confirmFigures(ctx, c, a, t)
 	}
 	t.Availability = a
 
@@ -47,6 +39,29 @@ func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) erro
 		t.Limit = cmp.Or(t.Limit, limit)
 	}
 	return err
+}
+
+// confirmFigures holds the declared figures of a user's model to its rules, as [Confirm] does for a check.
+func confirmFigures(ctx context.Context, c subject.Check, a *report.Availability, t *report.Tolerances) {
+	confirmed, contradiction := confirmEarliest(ctx, c, a, t.Takeover)
+	if a.Longest != "" && t.TakeoverUndecided {
+		confirmed.limit = cmp.Or(t.Limit, report.Undecided("the search for a takeover did not finish"))
+	}
+	confirmed, contradiction = confirmSlowest(ctx, c, a, confirmed, contradiction)
+
+	switch {
+	case contradiction != nil:
+		setUnknown(a, contradiction)
+	case confirmed.limit != nil:
+		setUnknown(a, errUnconfirmed)
+		a.TakeoverUndecided = true
+		if c.Request.MaxFailover != "" || ctx.Err() != nil {
+			t.Limit = cmp.Or(t.Limit, confirmed.limit)
+		}
+	default:
+		confirmed.Correct(a)
+		t.Request.Notes = append(t.Request.Notes, confirmed.notes()...)
+	}
 }
 
 // measure finds the figures of a lock, or says why there are none. The limit is what

@@ -161,7 +161,7 @@ func (p *Product) declaredSetup() setup {
 		s.durations = map[string]string{"wait": worst.Longest}
 	}
 	if !p.config.Library && worst.Longest != "" {
-		s.assumes = "the model's `--! takeover` is not too short"
+		s.assumes = declarationSuffices
 	}
 
 	for _, stop := range report.Stops() {

@@ -69,6 +69,8 @@ func addAvailabilityFigures(e *evaluator, chosen choice, r *report.Recommendatio
 			r.Availability = e.loops.Figures(settings.product)
 		}
 		r.Risks = availability.Risks(r.Availability, &e.lock.Request)
+	case settings.takeover != nil && r.Keep && !e.lock.Library: // its rules may have corrected the declared time
+		r.Availability = before
 	case settings.takeover != nil:
 		r.Availability = &report.Availability{Gap: before.Gap, NeverRenews: before.NeverRenews}
 		e.loops.AddFailover(r.Availability, settings.takeover)
@@ -143,10 +145,13 @@ func availabilityChanges(before, after *report.Availability) (all []report.Figur
 		}
 	}
 
-	failover := report.FigureChange{Figure: "failover", Before: before.Longest, After: after.Longest}
-	if failover.Before != "" && failover.After != "" {
-		failover.Worse = parseDuration(failover.After) > parseDuration(failover.Before)
-		all = append(all, failover)
+	if before.Longest != "" && after.Longest != "" {
+		all = append(all, failoverChange(before, after))
 	}
 	return all
+}
+
+func failoverChange(before, after *report.Availability) report.FigureChange {
+	slower := parseDuration(after.Longest) > parseDuration(before.Longest)
+	return report.FigureChange{Figure: "failover", Before: before.Longest, After: after.Longest, Worse: slower}
 }

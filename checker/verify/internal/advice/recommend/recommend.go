@@ -33,7 +33,7 @@ func Add(ctx context.Context, check subject.Check, survey *limits.Survey, t *rep
 
 	if check.Request.MaxFailover != "" && t.Availability.Gap != "" { // the product's loops are not modelled
 		leaseBoundsFailover := t.HasLease && t.Availability.Longest != ""
-		if !leaseBoundsFailover {
+		if !leaseBoundsFailover && !t.Availability.TakeoverUndecided {
 			t.Recommendation = withoutSearch(check, t.Availability)
 			return nil
 		}
@@ -74,6 +74,9 @@ func find(ctx context.Context, check subject.Check, survey *limits.Survey, prese
 		return nil, nil, err
 	}
 	addAlternatives(e, r)
+	if err := confirmTakeover(e, r); err != nil {
+		return nil, nil, err
+	}
 
 	limit, err := e.outcome()
 	if limit != nil { // discard what rests on an unfinished search
@@ -81,6 +84,46 @@ func find(ctx context.Context, check subject.Check, survey *limits.Survey, prese
 		r.Undecided = true
 	}
 	return r, limit, err
+}
+
+// confirmTakeover holds new settings for a user's model to its rules, because the search has relied on the
+// declared takeover time. If they fail, r offers no settings.
+func confirmTakeover(e *evaluator, r *report.Recommendation) error {
+	if e.lock.Library || r.MaxFailover == "" {
+		return nil
+	}
+	settings := r.Settings
+	figures := r.Availability
+	switch {
+	case r.Concession != nil:
+		settings = r.Concession.Settings
+		figures = &report.Availability{Waits: []report.Wait{{After: report.Stops()}}}
+	case r.Keep || r.Conflict || r.Options == "": // nothing new is said to meet the requirement
+		return nil
+	}
+
+	configured, err := e.lock.With(subject.Change{Options: optionValues(settings)})
+	if err != nil {
+		return err
+	}
+	confirmed, contradiction := availability.Confirm(e.ctx, configured)
+	e.limit = cmp.Or(e.limit, confirmed.Limit())
+	confirmed.Correct(figures)
+
+	worst := figures.WorstWait()
+	if contradiction != nil || worst.Never || worst.Exceeds != "" {
+		varied := r.Varied
+		*r = *requirementsOf(e.lock)
+		r.Varied = varied
+		r.Obstacle = "with the settings that `--! takeover` suggests, the model blocks the others for longer than it says"
+		return nil
+	}
+	for i, figure := range r.Figures {
+		if figure.Figure == "failover" && worst.AtMost && r.Concession == nil {
+			r.Figures[i] = failoverChange(e.before.Availability, figures)
+		}
+	}
+	return nil
 }
 
 // addAlternatives adds the product's own remedies, which the search does not vary.
@@ -110,7 +153,10 @@ func addAlternatives(e *evaluator, r *report.Recommendation) {
 func withoutSearch(check subject.Check, present *report.Availability) *report.Recommendation {
 	r := &report.Recommendation{MaxFailover: check.Request.MaxFailover, RecommendationDetails: &report.RecommendationDetails{}}
 	r.Keep = present.Longest != "" && parseDuration(present.Longest) <= parseDuration(r.MaxFailover)
-	if !r.Keep {
+	switch {
+	case present.WorstWait().Exceeds != "":
+		r.Obstacle = present.FailoverText()
+	case !r.Keep:
 		r.Obstacle = "no lease bounds the takeover: " + present.FailoverText()
 	}
 	return r

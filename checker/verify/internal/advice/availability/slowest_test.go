@@ -1,0 +1,129 @@
+package availability_test
+
+import (
+	"context"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/internal/advicetest"
+	"lockcheck/model/effort"
+	"lockcheck/specs"
+)
+
+func checkTakeover(ctx context.Context, target *verify.Target, limit string) (*report.Report, error) {
+	return advicetest.Plan(target, "max-failover="+limit).Check(ctx)
+}
+
+func TestLateTakeoverShowsItsRun(t *testing.T) {
+	r := advicetest.Must(checkTakeover(t.Context(), advicetest.Heartbeat(advicetest.ExpirySetLater()...), "40s"))
+	advicetest.Equal(t, "note", r.Notes[0], "the run in your model: A acquires the row with token 1 (at 0s); "+
+		"A crashes and restarts (at 0s); the crashed holder's lock still stands (at 40.001s)")
+}
+
+// In each of these, `holds` is missing or ends in time, but the others stay blocked.
+func TestSlowestRunOnlyAddsFailures(t *testing.T) {
+	blockedBy := func(rules string) []string {
+		return slices.Concat(advicetest.WithRules(rules), []string{
+			"  newest: token_t; ", "  closed: boolean;\n  newest: token_t; ",
+			"clear paused;", "clear paused; closed := false;",
+			"& isundefined(holder) &", "& isundefined(holder) & !closed &",
+			"begin undefine holder; note_expiry(c);", "begin undefine holder; closed := true; note_expiry(c);",
+		})
+	}
+	withoutHolds := slices.Concat([]string{"holds(c: client): boolean;  --! observe", "holds(c: client): boolean;"},
+		advicetest.WithRules("ruleset d: client do\n"+`--! delay [1s, 1s] restarts "Expire"(d)
+			rule "Retry" runs(c, idle) & holds(d) ==> begin end; end;`))
+	for name, edits := range map[string][]string{"a flag stays set": blockedBy(""), "retries prolong the lease": withoutHolds} {
+		r := advicetest.Must(checkTakeover(t.Context(), advicetest.Heartbeat(edits...), "40s"))
+		advicetest.Equal(t, name, r.Result.Verdict, "unsafe")
+	}
+
+	lockDelay := blockedBy(`rule "Open"  --! delay [15s, 15s]` + "\nclosed ==> begin closed := false; end;")
+	_, err := checkTakeover(t.Context(), advicetest.Heartbeat(lockDelay...), "40s")
+	if err == nil || !strings.Contains(err.Error(), "43s or more") {
+		t.Errorf("with a lock-delay: got %v", err)
+	}
+}
+
+func TestTakeoverNamesTheCheckForASleepingWaiter(t *testing.T) {
+	sleeps := advicetest.Heartbeat(slices.Concat(
+		advicetest.WithRules(`rule "Subscribe" runs(c, idle) & !isundefined(holder) & !holds(c) ==> begin phase[c] := subscribed; note_request(c); end;`),
+		[]string{
+			"idle, working,", "idle, subscribed, working,",
+			"then undefine holder; end;", "then undefine holder; for d: client do if phase[d] = subscribed then phase[d] := idle; end; end; end;",
+		})...)
+	r := advicetest.Must(checkTakeover(t.Context(), sleeps, "40s"))
+	const command = "`lockcheck check m.murphi --faults crash --property recoverable`"
+	advicetest.Equal(t, "mentions of the command", strings.Count(strings.Join(r.Caveats, "\n"), command), "1")
+
+	named := advicetest.Must(advicetest.Plan(sleeps, "faults=crash property=recoverable").Search(t.Context()))
+	advicetest.Equal(t, "its verdict", named.Result.Verdict, "unsafe")
+}
+
+// withCut returns a context in which the search of that number reaches a limit, and the count of searches.
+func withCut(ctx context.Context, search int) (context.Context, *int) {
+	count := new(int)
+	return request.WithSearchHook(ctx, func(ctx context.Context) context.Context {
+		*count++
+		if *count != search {
+			return ctx
+		}
+		expired, cancel := context.WithTimeout(ctx, 0)
+		defer cancel()
+		return expired
+	}), count
+}
+
+func TestCutSearchForTheSlowestRunIsIncomplete(t *testing.T) {
+	target := advicetest.Heartbeat()
+	searches := func(target *verify.Target) int {
+		ctx, count := withCut(t.Context(), 0)
+		advicetest.Must(checkTakeover(ctx, target, "40s"))
+		return *count
+	}
+	all := searches(target)
+	added := all - searches(advicetest.Heartbeat("holds(c: client): boolean;  --! observe", "holds(c: client): boolean;"))
+	advicetest.Equal(t, "searches for the slowest run", added, "2")
+
+	const following = 2 // for safety, and for the declared time
+	for search := all - following - added + 1; search <= all-following; search++ {
+		ctx, _ := withCut(t.Context(), search)
+		advicetest.Equal(t, "verdict", advicetest.Must(checkTakeover(ctx, target, "40s")).Result.Verdict, "incomplete")
+	}
+}
+
+func TestCopiesKeepTheirTakeoverVerdicts(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	models := map[string]string{}
+	for _, file := range advicetest.Must(filepath.Glob("../../../../../cmd/lockcheck/testdata/compat/*/my-heartbeat.murphi")) {
+		models[file] = string(advicetest.Must(os.ReadFile(file)))
+	}
+	if len(models) == 0 {
+		t.Fatal("no release has stored a model")
+	}
+	for _, name := range []string{"ttl", "zkqueue", "k8s-lease", "row-lease", "rwlock", "semaphore", "sqs"} {
+		text := advicetest.Must(fs.ReadFile(specs.Files(), name+".murphi"))
+		models[name] = string(text) + "\n--! takeover 10m \"the lease has run out\"\n"
+	}
+
+	// The model of 0.15.0 has a bug that blocks its lock.
+	for name, text := range models {
+		if !strings.Contains(text, "--! takeover") {
+			continue
+		}
+		want := checker.Safe
+		if strings.Contains(name, "0.15.0") {
+			want = checker.Unsafe
+		}
+		r := advicetest.Must(checkTakeover(t.Context(), advicetest.Text(text), "10m"))
+		advicetest.Equal(t, name, r.Result.Verdict, want.String())
+	}
+}

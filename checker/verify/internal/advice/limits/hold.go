@@ -1,0 +1,155 @@
+package limits
+
+import (
+	"context"
+	"errors"
+	"math/big"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed/sweep"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/murphi/syntax"
+)
+
+// holdBudget is the work for all searches of one [Hold], in the unit of marginBudget. A run has a step
+// for each retry until the deadline, which may be a day away.
+const holdBudget = 250_000
+
+// Why a model cannot be judged, as clauses.
+const (
+	lacksFunctions = "the model lacks the observe function `holds` or `believes`"
+	hasOneClient   = "the check has only one client"
+	neverCrashes   = "no holder crashes in the model"
+	freedByCrash   = "`holds` ends with the crash"
+	freedByOther   = "another client can take or free a dead holder's lock, and may be late"
+	hasOpenExpiry  = "a step that frees a dead holder's lock has no upper bound on its delay"
+	tooLarge       = "the search for the slowest takeover is too large"
+	cannotSearch   = "the search for the slowest takeover fails on this model"
+)
+
+// A Hold searches the runs in which a holder crashes, and follows its lock until that is freed.
+type Hold struct {
+	ctx      context.Context
+	oracle   *oracle
+	obstacle string // why there is no oracle
+}
+
+// An Overrun says whether the lock of a crashed holder can outlast some time. At most one of Found,
+// Unjudged and Limit is set, and none if the lock is freed in time in every run.
+type Overrun struct {
+	Found    bool
+	Unjudged string         // why the model cannot tell, as a clause
+	Limit    *checker.Limit // the user's limit or interrupt that ended a search
+
+	evidence string // the invariant whose counterexample shows what was found
+	deadline map[string]*big.Rat
+}
+
+// NewHold prepares the searches of a user's model.
+func NewHold(ctx context.Context, c subject.Check) *Hold {
+	believes := subject.Believes(c.Model)
+	if believes == nil || subject.Holds(c.Model) == nil {
+		return &Hold{obstacle: lacksFunctions}
+	}
+	clients := believes.Params[0].Type
+	if clients.Size < 2 {
+		return &Hold{obstacle: hasOneClient}
+	}
+
+	s := newSurvey(ctx, c, holdBudget)
+	change := s.withFaults()
+	change.Faults = "crash=1"
+	change.Properties = holdInvariants()
+	change.Extend = func(m *syntax.Model) error { return addHoldObserver(m, clients.String()) }
+	observed, err := c.With(change)
+	if errors.Is(err, errNoCrash) {
+		return &Hold{obstacle: neverCrashes}
+	}
+	if err != nil {
+		return &Hold{obstacle: cannotSearch}
+	}
+	o, err := s.addOracle(observed)
+	if err != nil {
+		return &Hold{obstacle: cannotSearch}
+	}
+	return &Hold{ctx: ctx, oracle: o}
+}
+
+// Outlasts searches for a run in which the lock still stands later than wait after the crash.
+//
+// Such a run is not always the lock's fault. A step without an upper bound may come at any time, so a
+// lock that waits for one is late in some run, however soon it could be freed.
+func (h *Hold) Outlasts(wait time.Duration) Overrun {
+	if h.oracle == nil {
+		return Overrun{Unjudged: h.obstacle}
+	}
+	deadline := map[string]*big.Rat{"takeover-deadline": big.NewRat(int64(wait+time.Millisecond), 1)}
+	decided := true
+	occurs := func(invariants ...string) bool {
+		if !decided {
+			return false
+		}
+		answer := h.oracle.At(deadline, invariants...)
+		decided = answer == sweep.Safe || answer == sweep.Unsafe
+		return answer == sweep.Unsafe
+	}
+
+	overrun := classify(occurs)
+	if !decided {
+		return h.undecided()
+	}
+	overrun.deadline = deadline
+	return overrun
+}
+
+// classify judges a model by the kinds of run that occur in it.
+func classify(occurs func(invariants ...string) bool) Overrun {
+	switch {
+	case !occurs(holderCrashes):
+		return Overrun{Unjudged: neverCrashes}
+	case !occurs(standsLate, endsWithCrash):
+		return Overrun{}
+	case occurs(anyError):
+		return Overrun{Unjudged: cannotSearch}
+	case !occurs(standsLate):
+		return Overrun{Unjudged: freedByCrash}
+	case occurs(otherTakesIt):
+		return Overrun{Unjudged: freedByOther}
+	case !occurs(openExpiry):
+		return Overrun{Found: true, evidence: standsLate}
+	case occurs(timerEndsLate): // so the lock is late even if nothing keeps it waiting
+		return Overrun{Found: true, evidence: timerEndsLate}
+	}
+	return Overrun{Unjudged: hasOpenExpiry}
+}
+
+// undecided tells our own budget and the model's errors from the user's limits.
+func (h *Hold) undecided() Overrun {
+	o := h.oracle
+	switch {
+	case h.ctx.Err() != nil:
+		return Overrun{Limit: o.Interruption(h.ctx)}
+	case o.Left < 0:
+		return Overrun{Unjudged: tooLarge}
+	case o.Limit == nil || o.Limit.Kind == report.LimitUndecided:
+		return Overrun{Unjudged: cannotSearch}
+	}
+	return Overrun{Limit: o.Limit}
+}
+
+// Run returns a shortest run that shows an overrun which was found, or nil if a limit prevents that.
+func (h *Hold) Run(found Overrun) *checker.Trace {
+	h.oracle.Left = holdBudget
+	_, res, _ := h.oracle.Result(found.deadline)
+	if res == nil {
+		return nil
+	}
+	for _, property := range res.Properties {
+		if property.Name == found.evidence {
+			return property.Trace
+		}
+	}
+	return nil
+}

@@ -1,0 +1,93 @@
+package limits_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/verify/internal/advicetest"
+	"lockcheck/model/effort"
+)
+
+func TestSlowestTakeover(t *testing.T) {
+	const (
+		late   = "blocked for more than 40s"
+		inTime = "blocked for 32s."
+	)
+	retries := func(delay string) []string {
+		return advicetest.WithRules("ruleset d: client do\n--! delay " + delay + ` restarts "Expire"(d)
+			rule "Retry" runs(c, idle) & c != d & holds(d) ==> begin end; end;`)
+	}
+	reentrant := []string{"& isundefined(holder) &", "& (isundefined(holder) | holds(c)) &"}
+	staysDead := []string{
+		"  newest: token_t; ", "  dead: array [client] of boolean;\n  newest: token_t; ",
+		"clear paused;", "clear paused; clear dead;",
+		"phase[c] = at &", "phase[c] = at & !dead[c] &",
+		"begin return believes(c); end;", "begin return believes(c) & !dead[c]; end;",
+		"!paused[c] ==> begin reset(c);", "!paused[c] ==> begin dead[c] := true;",
+	}
+	// The expiry only marks the row, and another step has to free it.
+	marks := []string{
+		"  newest: token_t; ", "  lapsed: boolean;\n  newest: token_t; ",
+		"clear paused;", "clear paused; lapsed := false;",
+		"    holder := c;", "    if !isundefined(holder) then note_expiry(holder); end; holder := c; lapsed := false;",
+		"holds(c) & (TIMED", "holds(c) & !lapsed & (TIMED",
+		"begin undefine holder; note_expiry(c); end;", "begin lapsed := true; end;",
+	}
+	steals := []string{"& isundefined(holder) &", "& (isundefined(holder) | lapsed) &"}
+	deletes := func(delay string) []string {
+		return advicetest.WithRules(`rule "Delete"  --! delay ` + delay + `
+			holds(c) & lapsed ==> begin undefine holder; note_expiry(c); end;`)
+	}
+	openExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, inf)"}
+	requests := []string{`  rule "Write"`, `rule "Ask" runs(c, idle) & !has_requested[c] ==> begin note_request(c); end;
+		rule "Write"`}
+
+	for i, c := range []struct {
+		name  string
+		edits []string
+		flags string
+		want  string // in the figure
+	}{
+		{"the expiry is set later", advicetest.ExpirySetLater(), "", late},
+		{"a waiter steals an expired row", slices.Concat(marks, steals), "", "only declared: another client can take"},
+		{"the expiry has no upper bound", openExpiry, "", "only declared: a step that frees"},
+		{"the owner acquires again, and renews until it releases", slices.Concat(reentrant, []string{"begin return believes(c);", "begin return in_job(c);"}), "", inTime},
+		{"a slow sweep, and other steps without a bound", slices.Concat(marks, deletes("[0, 60s]"), requests), "", late},
+
+		{"unedited", nil, "", inTime},
+		{"a dead client believes", staysDead, "", inTime},
+		{"a dead client believes, and the expiry is set later", slices.Concat(staysDead, advicetest.ExpirySetLater()), "", late},
+		{"retries prolong the lease, and the owner may acquire again", slices.Concat(reentrant, retries("[1s, 1s]")), "", late},
+		{"irregular retries prolong the lease", retries("[1s, inf)"), "", late},
+		{"heartbeats go on until the release", []string{"begin return believes(c);", "begin return in_job(c);"}, "", inTime},
+		{"a waiter need not wait for the sweep", slices.Concat(marks, steals, deletes("[0, 60s]")), "", "only declared: another client can take"},
+		{"an expiry without a bound precedes a prompt sweep", slices.Concat(marks, openExpiry, deletes("[0, 1s]")), "", "only declared: a step that frees"},
+		{"the sweep ends at the limit", slices.Concat(marks, deletes("[0, 8s]")), "", "at most 40s"},
+		{"the sweep ends just after it", slices.Concat(marks, deletes("[0, 8001ms]")), "", late},
+		{"holds ends with the crash", []string{
+			"holder = c; end;", "holder = c & in_job(c); end;",
+			"holds(c) & (TIMED", "!isundefined(holder) & holder = c & (TIMED",
+		}, "", "only declared: `holds` ends with the crash"},
+		{"holds is not observed", []string{"holds(c: client): boolean;  --! observe", "holds(c: client): boolean;"}, "", "only declared: the model lacks"},
+		{"nobody could steal", slices.Concat(marks, steals), "clients=1", "only declared: the check has only one client"},
+		{"a day of polls", slices.Concat(advicetest.ExpirySetLater(), advicetest.WithRules("--! delay [1s, 1s]\n"+`rule "Poll" runs(c, idle) ==> begin end;`)),
+			"max-failover=24h", "only declared: some run exceeds it, and the search for the slowest takeover is too large"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if i >= 5 {
+				effort.SkipBelow(t, effort.Standard)
+			}
+			plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
+			r := advicetest.Must(plan.Check(t.Context()))
+			verdict := checker.Safe
+			if c.want == late {
+				verdict = checker.Unsafe
+			}
+			if got := r.Requirements[0].String(); r.Result.Verdict != verdict || !strings.Contains(got, c.want) {
+				t.Errorf("got %v: %s\nwant %v with %q", r.Result.Verdict, got, verdict, c.want)
+			}
+		})
+	}
+}
