@@ -268,7 +268,7 @@ func (p *parser) quant() (Expr, int) {
 		name, closer = "forall", tokEndForall
 	}
 	p.openBlock(p.toks[first].kind, first, name)
-	q.Var = p.quantifier("variable")
+	q.Var = p.soleQuantifier("variable", name)
 	p.expect(tokDo, " after the range of the "+name)
 	body, height := p.binary(precCond)
 	q.Body = body
@@ -368,4 +368,14 @@ func (p *parser) stringValue(i int) string {
 		}
 	}
 	return unescape(s)
+}
+
+// soleQuantifier parses the variable of a forall, exists or for. CMurphi allows several there.
+func (p *parser) soleQuantifier(what, keyword string) *Quantifier {
+	q := p.quantifier(what)
+	if p.kind() == tokSemicolon && p.peek() == tokIdent {
+		hint := fmt.Sprintf("nest them: `%s a: T do %[1]s b: T do ... end end`", keyword)
+		p.failAt(p.spanOf(p.next), "unsupported", "`"+keyword+"` takes only one variable", hint)
+	}
+	return q
 }

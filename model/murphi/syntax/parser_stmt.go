@@ -182,7 +182,7 @@ func (p *parser) forStmt() Stmt {
 	start, first := p.here(), p.advance()
 	p.openBlock(tokFor, first, "for")
 	s := &ForStmt{}
-	p.until(tokDo, " after the range of the loop", func() { s.Var = p.quantifier("loop variable") })
+	p.until(tokDo, " after the range of the loop", func() { s.Var = p.soleQuantifier("loop variable", "for") })
 	s.Body = p.stmts()
 	p.closeBlock(tokEndFor)
 	s.Span = p.since(start)

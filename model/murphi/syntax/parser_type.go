@@ -25,7 +25,7 @@ func (p *parser) typeExpr() TypeExpr {
 		return &ScalarsetExpr{Span: p.since(start), Size: size}
 	}
 	if p.kind() == tokIdent && p.peek() == tokLBracket && strings.EqualFold(p.text(p.next), "multiset") {
-		p.report(p.spanOf(p.next), "unsupported", "multisets are not supported", "")
+		p.report(p.spanOf(p.next), "unsupported", "multisets are not supported", insteadOfMultiset)
 		p.abort() // each use of the multiset would be another error
 		panic(bailout{})
 	}
@@ -131,15 +131,21 @@ func (p *parser) array() TypeExpr {
 	return &ArrayExpr{Span: p.since(start), Index: index, Elem: elem}
 }
 
+// What to write in place of the features that are not supported.
+const (
+	insteadOfUnion    = "write a record with a field for each member type, and an enum field that says which one is set"
+	insteadOfMultiset = "write an array of slots, each with a boolean that says whether it is in use; a ruleset over the slots replaces `choose`"
+)
+
 // rejectUnsupported reports CMurphi features that Rumur lacks. Their words are
 // reserved only if Rumur reserves them.
 func (p *parser) rejectUnsupported() {
-	word := ""
+	word, hint := "", insteadOfMultiset
 	switch {
 	case p.kind() == tokReal:
-		word = "real numbers"
+		word, hint = "real numbers", "numbers are integers; a range is written `0..9`"
 	case p.kind() == tokUnion:
-		word = "union types"
+		word, hint = "union types", insteadOfUnion
 	case p.kind() == tokIdent && p.text(p.next) == "multiset" && (p.peek() == tokLBracket || p.peek() == tokLBrace):
 		word = "multisets"
 	case p.kind() == tokIdent && p.text(p.next) == "choose" && p.peek() == tokIdent:
@@ -151,6 +157,6 @@ func (p *parser) rejectUnsupported() {
 		}
 	}
 	if word != "" {
-		p.failAt(p.spanOf(p.next), "unsupported", word+" are not supported", "")
+		p.failAt(p.spanOf(p.next), "unsupported", word+" are not supported", hint)
 	}
 }
