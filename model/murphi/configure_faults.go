@@ -151,8 +151,8 @@ func (c *configurer) budgets(set FaultSet) []FaultBudget {
 	switch set.Mode {
 	case FaultsDefault, FaultsAll:
 		chosen := kinds
-		if list := c.model.Head.DefaultFaults; list != nil && set.Mode == FaultsDefault {
-			chosen = list
+		if set.Mode == FaultsDefault {
+			chosen = c.model.DefaultFaultKinds()
 		}
 		for _, kind := range chosen {
 			on[kind] = Unbounded

@@ -22,6 +22,7 @@ func seed(f *testing.F) {
 		"", "\x00", "\xff", "\ufeffvar x: 0..1;", "var x: 0..1 -- c\n", "rule begin /* a\nb */ end", "rule \"a\" x ==> begin if a then b := 1 end end",
 		"--! protocol a \"b\"\nvar --! history\nx: 0..1;", strings.Repeat("(", 600), "invariant " + strings.Repeat("-", 600) + "x", "rule begin x := 010; end",
 		"--! duration A max(1s, floor(3s/2, 1s)) \"a\"\n--! expects A <= min(A, 2s) \"{A}\"\n",
+		"--! off-by-default restart,loss\ninvariant forall a: T; b: T do a = b end;\n",
 		"--! not-applicable crash \"a\"\n--! not-applicable pause \"b\" unless c=d,e=1\n",
 		"rule \"a\" --! optional say \"{c} {calls p ? takes it : gives up} with {old(x)}\"\nx ==> begin p(); end",
 		"cover \"a\" --! final when-called p\nx; --! on-request when-several t\ninvariant \"b\" !x;",

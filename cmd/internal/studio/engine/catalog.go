@@ -98,7 +98,7 @@ func protocolOf(m *murphi.Model, e *specs.Entry) Protocol {
 
 // defaultFaults spells out the faults that apply if a request names none.
 func defaultFaults(m *murphi.Model, e *specs.Entry) string {
-	list := cmp.Or(e.Faults, strings.Join(m.Head.DefaultFaults, ","), "all")
+	list := cmp.Or(e.Faults, strings.Join(m.DefaultFaultKinds(), ","), "none")
 	if list == "all" {
 		return cmp.Or(strings.Join(m.FaultKinds(), ","), "none")
 	}

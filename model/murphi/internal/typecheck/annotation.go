@@ -28,7 +28,8 @@ func (c *checker) annotations() {
 			c.restartAnnotation(r, re)
 		}
 	}
-	c.defaultFaults(kinds)
+	c.faultList("default-faults", c.model.Head.DefaultFaults, kinds)
+	c.faultList("off-by-default", c.model.Head.OffByDefault, kinds)
 	c.delayAnnotations()
 	if c.model.Annotated() {
 		c.propertyNames()
@@ -304,13 +305,13 @@ func (c *checker) ruleNamed(at syntax.Node, name string) *syntax.Rule {
 	return found
 }
 
-func (c *checker) defaultFaults(kinds map[string]*syntax.Rule) {
-	list, known := c.model.Head.DefaultFaults, c.model.FaultKinds()
+// faultList checks that an annotation names only the model's kinds of fault, and each once.
+func (c *checker) faultList(key string, list []string, kinds map[string]*syntax.Rule) {
 	for i, kind := range list {
 		if kinds[kind] == nil {
-			c.Errorf(c.fileStart(), "annotation", diag.Choices(kind, known), "default-faults names %s, but no rule is a fault of that kind", kind)
+			c.Errorf(c.fileStart(), "annotation", diag.Choices(kind, c.model.FaultKinds()), "%s names %s, but no rule is a fault of that kind", key, kind)
 		} else if slices.Contains(list[:i], kind) {
-			c.Errorf(c.fileStart(), "annotation", "", "default-faults names %s twice", kind)
+			c.Errorf(c.fileStart(), "annotation", "", "%s names %s twice", key, kind)
 		}
 	}
 }
