@@ -12,7 +12,8 @@ const NoDataLoss = "no-data-loss"
 
 // A Gate is the outcome of holding the cells of a table to an expectation or a baseline.
 type Gate struct {
-	// Comparison has a check for each cell, and then one for each that only the baseline has.
+	// Comparison has a check for each cell, and then one for each that only the baseline has,
+	// or for each model of the user's that has no cell.
 	*Comparison
 	Expect string   // a verdict, [NoDataLoss], or empty
 	Notes  []string // the failures, for formats that have no other place for them

@@ -56,6 +56,9 @@ func (t *Table) gate(comparison *report.Comparison) {
 	if t.req.Stored != nil {
 		t.req.Stored.CompareTable(&t.Matrix, comparison)
 	}
+	if t.isGate() && comparison.Tally().Differ == 0 {
+		comparison.Checks = append(comparison.Checks, t.uncheckedModels()...)
+	}
 	for i := range comparison.Checks {
 		failures = append(failures, failureNotes(&comparison.Checks[i])...)
 	}

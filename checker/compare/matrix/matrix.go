@@ -81,6 +81,8 @@ type row struct {
 	column *column
 	cells  []*cell  // in the order of [report.MatrixRow.AllCells]
 	severe []string // the properties whose violation breaks the lock, or nil if all count alike
+	// lacks says why the row has no cell, and what would give it one. It is empty if the faults are the reason.
+	lacks string
 }
 
 // A cell owns its request and, from [Table.Run] on, its result.
@@ -242,10 +244,12 @@ func (t *Table) addRow(target *column, guard string) error {
 		return refusal
 	case refusal != nil:
 		t.Notes = append(t.Notes, "Not checked: "+refusal.Error()+".")
+		r.lacks = refusal.Error() + ". Correct that, or leave out --ttl"
 	case lacksTime && !t.Selected:
 		return fmt.Errorf("%s has no durations", target.Name)
 	case lacksTime && mayBeEmpty:
 		t.Notes = append(t.Notes, "A timed check does not apply to "+target.Name+", which has no durations.")
+		r.lacks = "it has no durations. Give it some, or gate it with --faults in place of a timed flag such as --pause"
 	default:
 		gaps, err := t.planRow(r, params)
 		if err != nil {

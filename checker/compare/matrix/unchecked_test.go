@@ -1,0 +1,68 @@
+package matrix
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+)
+
+func TestGateWithoutACellOfAUsersModelDoesNotPass(t *testing.T) {
+	t.Chdir(t.TempDir())
+	model := "--! not-applicable restart \"it has no server\"\n" + needsTwoFaults
+	if err := os.WriteFile("two.murphi", []byte(model), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	run := func(req Request) (*Table, *report.Comparison) {
+		table := layOut(t, req)
+		b := batch.New(&table.Suite, batch.Options{})
+		if err := table.Run(t.Context(), b, func(int) {}); err != nil {
+			t.Fatal(err)
+		}
+		return table, b.Comparison
+	}
+
+	for _, c := range []struct {
+		request verify.Request
+		cure    string // empty if the gate passes
+	}{
+		{verify.Request{Pause: "5s"}, "it has no durations. Give it some"},
+		{verify.Request{Faults: "reap"}, "add one of its own to --faults: pause, crash"},
+		{verify.Request{Faults: "restart"}, ""}, // its cell is n/a
+		{verify.Request{Faults: "reap,crash"}, ""},
+	} {
+		req := Request{Protocols: []string{"two.murphi", "ttl"}, Request: c.request}
+		plain, checks := run(req)
+		if plain.Gate != nil || checks.Tally().Open > 0 {
+			t.Fatalf("%+v: a table that is no gate is undecided", c.request)
+		}
+		if err := plain.RequireCells(); (err == nil) != (c.cure == "") {
+			t.Errorf("%+v: got the error %v", c.request, err)
+		}
+		stored, err := report.BaselineOfTable(&plain.Matrix, checks)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		req.Baseline = true
+		update, checks := run(req)
+		if _, err := report.BaselineOfTable(&update.Matrix, checks); (err == nil) != (c.cure == "") {
+			t.Errorf("%+v: an update has the error %v", c.request, err)
+		}
+
+		req.Stored = stored
+		gate, checks := run(req)
+		notes := strings.Join(gate.Gate.Notes, " ")
+		if gate.Gate.Passes() != (c.cure == "") || checks.Tally().Differ > 0 || !strings.Contains(notes, c.cure) {
+			t.Errorf("%+v: got %+v and %q", c.request, checks.Tally(), notes)
+		}
+
+		stored.Checks[0].Name += "-gone"
+		if _, checks := run(req); checks.Tally().Differ == 0 || checks.Tally().Open > 0 {
+			t.Errorf("%+v: a gate that differs has %+v", c.request, checks.Tally())
+		}
+	}
+}
