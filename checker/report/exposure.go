@@ -197,6 +197,9 @@ type FaultEffect struct {
 	Claim Claim
 	// Reason says why the lock is immune.
 	Reason string
+	// Assumes is the condition of that immunity, if it has one, as a clause that can follow "if".
+	// Sentences about it may follow.
+	Assumes string
 	// ActsAs is always empty. It remains for compatibility.
 	ActsAs string
 	// Trial says what was tried. It is set if the fault spares the most severe property.

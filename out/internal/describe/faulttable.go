@@ -248,17 +248,26 @@ func readingNote(e *report.Exposure) string {
 	return ""
 }
 
-// immunityNotes lists the faults that cannot affect the lock.
+// immunityNotes lists the faults that cannot affect the lock, each with its condition. Without one, it
+// gives the reason, because that is where a model's own `not-applicable` has its condition.
 func immunityNotes(r *report.Report) (facts Facts) {
-	var harmless []string
+	var clauses []string
+	faultsOf := map[string][]string{}
 	for _, fault := range report.WithOutcome(r.Exposure.Faults, report.Immune) {
-		harmless = append(harmless, faultOf(r, fault.Kind).Name)
+		clause := ": " + fault.Reason
+		if fault.Assumes != "" {
+			clause = " if " + fault.Assumes
+		}
+		clauses = appendNew(clauses, clause)
+		faultsOf[clause] = append(faultsOf[clause], faultOf(r, fault.Kind).Name)
 	}
 
-	if harmless == nil {
-		return facts
+	var sentences []string
+	for _, clause := range clauses {
+		text := phrase.And(faultsOf[clause]) + " cannot affect this lock" + clause
+		sentences = append(sentences, prose.Sentence(strings.TrimSuffix(text, ".")))
 	}
-	return facts.With("No effect", prose.Sentence(phrase.And(harmless)+" cannot affect this lock; `lockcheck show` says why"))
+	return facts.With("No effect", sentences...)
 }
 
 // untestedByTable names a harm that a [faultTable] did not look for, or returns "". Timed searches
