@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/advice/exposure"
 	"lockcheck/checker/verify/internal/advice/limits"
 	"lockcheck/checker/verify/internal/advice/repair"
@@ -120,6 +121,7 @@ func (b adviceBuilder) addAdvice(ctx context.Context) error {
 		limits.AddWorkLimit(budgeted, check, r),
 		limits.AddSingleLimit(budgeted, small, r),
 		b.addExtraClient(budgeted, check),
+		advice.NoteUnexercised(ctx, check, r),
 	)
 	b.plan.suggestCommand(r.Single)
 	if err != nil || b.details.Brief || repairs == nil {

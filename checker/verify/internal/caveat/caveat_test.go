@@ -78,7 +78,19 @@ func TestQuorumNoteCountsTheNodesThatMayBeDown(t *testing.T) {
 }
 
 func TestSettingWithoutAnEffectIsNamed(t *testing.T) {
-	says(t, edited(small), "faults=crash spare=true", "--spare true has no effect here", "!--clients")
+	says(t, edited(small), "faults=crash spare=true", "--spare true has no effect here", "!--clients", "!may matter")
+}
+
+func TestSettingWithoutAnEffectNamesAFaultThatUsesIt(t *testing.T) {
+	usedByCrash := edited(small, "begin down[c] := true;", "begin down[c] := !SPARE;")
+	says(t, usedByCrash, "faults=loss spare=true", "the verdict is the same without it. It may matter with --faults crash.")
+	says(t, usedByCrash, "faults=crash spare=true", "!no effect")
+
+	// A table recognises the caveat in each cell by its text.
+	usedByBoth := edited(small, "    false ==> begin end;", "down[c] ==> begin down[c] := SPARE; end;", "clear down;", "for c: client do down[c] := false; end;")
+	for _, faults := range []string{"none", "crash", "loss"} {
+		says(t, usedByBoth, "spare=true faults="+faults, "It may matter with --faults crash,loss.")
+	}
 }
 
 func TestOneJumpOrPauseIsNoFalseAlarm(t *testing.T) {

@@ -1,0 +1,149 @@
+package advice
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/checker/verify/internal/subject/relevance"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
+)
+
+// Limits on the states of each search that compares a value with its default. Most values show
+// their effect within the first limit.
+var (
+	limitsUnderOwnFaults  = []int64{2_000, 20_000, 200_000}
+	limitsUnderOtherFault = []int64{5_000, 50_000}
+)
+
+// NoteUnexercised adds a note for each given parameter that changes nothing in a check, but does
+// under another fault. Package relevance cannot tell, because some enabled rule reads such a parameter.
+// It is no caveat, because advice must not change an exit status.
+func NoteUnexercised(ctx context.Context, check subject.Check, r *report.Report) error {
+	if check.Request.Prove || check.Request.Fair {
+		return nil
+	}
+	for _, setting := range givenChoices(check) {
+		kind, err := exercisingFault(ctx, check, setting.Flag, probe.Of(check.Model, r.Result).Violated())
+		if err != nil {
+			return err
+		}
+		if kind != "" {
+			const note = "--%s %s makes no difference to this result, but matters with --faults %s"
+			r.Notes = append(r.Notes, fmt.Sprintf(note, setting.Flag, phrase.Quote(setting.Value), kind))
+		}
+	}
+	return nil
+}
+
+// givenChoices returns the parameters that differ from their defaults, and that no caveat calls ignored.
+// It leaves out those that always have an effect, or that --fencing has set.
+func givenChoices(check subject.Check) (given []relevance.Setting) {
+	params := murphi.Params(check.Model)
+	for _, setting := range relevance.Settings(check.Config) {
+		isParam := slices.ContainsFunc(params, func(p murphi.ParamInfo) bool { return p.Flag == setting.Flag })
+		isSize := setting.Flag == "clients" || setting.Flag == roles.Flag(check.Model, "nodes")
+		isFencing := check.Request.GuardByFencing && setting.Flag == roles.Flag(check.Model, "guard")
+		if isParam && setting.Value != "" && !isSize && !isFencing && setting.Matters(check.Config) {
+			given = append(given, setting)
+		}
+	}
+	return given
+}
+
+// exercisingFault returns the likeliest other fault under which a flag changes the search. It returns
+// "" if it finds none, or if the flag may change the check itself, which violates these properties.
+func exercisingFault(ctx context.Context, check subject.Check, flag string, violated []string) (string, error) {
+	own, err := effectOf(ctx, check, flag, subject.Effort{Until: violated}, limitsUnderOwnFaults)
+	if own != noEffect {
+		return "", err
+	}
+
+	_, off := check.Faults()
+	for _, kind := range slices.SortedStableFunc(slices.Values(off), words.CompareProminence) {
+		if slices.Contains(check.Entry.NotModelled, kind) {
+			continue
+		}
+		change := subject.WithFaults(check.Config, kind)
+		change.Task = "--faults " + kind
+		change.Advisory = true
+		faulty, err := check.With(change)
+		if err != nil { // the request needs its own faults
+			continue
+		}
+
+		other, err := effectOf(ctx, faulty, flag, subject.Effort{}, limitsUnderOtherFault)
+		if err != nil {
+			return "", err
+		}
+		if other == someEffect {
+			return kind, nil
+		}
+	}
+	return "", nil
+}
+
+// An effect says whether a value changes the violations or the number of states of a search.
+type effect int
+
+const (
+	unknownEffect effect = iota
+	noEffect
+	someEffect
+)
+
+// effectOf compares a check with the one in which a flag has its default, under rising limits.
+func effectOf(ctx context.Context, check subject.Check, flag string, effort subject.Effort, limits []int64) (effect, error) {
+	change := subject.Change{Task: "without --" + flag, Params: map[string]string{flag: check.DefaultOf(flag)}, Advisory: true}
+	standard, err := check.With(change)
+	if err != nil { // another setting needs the value
+		return unknownEffect, nil
+	}
+
+	effort.NoTraces = true
+	for _, effort.States = range limits {
+		with, err := probe.Decide(ctx, check, effort)
+		if err != nil {
+			return unknownEffect, probe.Bug(err)
+		}
+		without, err := probe.Decide(ctx, standard, effort)
+		if err != nil {
+			return unknownEffect, probe.Bug(err)
+		}
+		if found := compareSearches(with, without); found != unknownEffect {
+			return found, nil
+		}
+	}
+	return unknownEffect, nil
+}
+
+// compareSearches returns what two searches with the same limit show.
+func compareSearches(a, b probe.Answer) effect {
+	differ := a.Size() != b.Size() || !slices.Equal(a.Violated(), b.Violated())
+	switch {
+	case finished(a) && finished(b) && !differ:
+		return noEffect
+	case finished(a) && finished(b):
+		return someEffect
+	case finished(a) && b.Size() > a.Size(), finished(b) && a.Size() > b.Size():
+		return someEffect
+	case probe.TooLarge(a.Result) && probe.TooLarge(b.Result) && a.Limit.Value == b.Limit.Value && differ:
+		return someEffect
+	}
+	return unknownEffect
+}
+
+// finished reports whether a search ran out of states to visit, or stopped at the violations that it looked for.
+func finished(a probe.Answer) bool {
+	endedEarly := a.Limit != nil && slices.Contains(resourceLimits, a.Limit.Kind)
+	return a.Verdict != checker.Incomplete && !endedEarly
+}
+
+var resourceLimits = []string{checker.LimitStates, checker.LimitMemory, checker.LimitTime, checker.LimitInterrupt}
