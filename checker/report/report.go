@@ -214,6 +214,9 @@ type Alternatives struct {
 	Proof   string // the arguments of "lockcheck prove", or "" if a proof does not apply
 	Exact   string // the arguments of a check that gives a verdict where a proof gave none, or ""
 	RunDir  bool   // --run-dir would let the search resume
+	// FewerClients holds the arguments of a smaller check that keeps every fault, if the default
+	// number of clients is more than a race needs. Otherwise it is "".
+	FewerClients string
 }
 
 // Cover is the kind of a property result that stands for a cover: its trace

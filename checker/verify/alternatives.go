@@ -20,7 +20,7 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 	}
 	req := p.meaning.Typed
 	req.Limits = Limits{}
-	alternatives := &report.Alternatives{Smaller: p.smallerCommand(req)}
+	alternatives := &report.Alternatives{Smaller: p.smallerCommand(req), FewerClients: p.fewerClientsCommand(req)}
 
 	// Checkpoints and proofs exist only for an untimed search of safety.
 	needsTime := p.Request.Timed || req.HasRequirements() || res.Durations == checker.DurationsUndecided
@@ -51,6 +51,22 @@ func (p *Plan) smallerCommand(req Request) string {
 		}
 	}
 	return ""
+}
+
+// fewerClientsCommand returns the arguments of req with one client less, or "" if no race would be
+// left. It leaves a number above the default to [Plan.smallerRequests].
+func (p *Plan) fewerClientsCommand(req Request) string {
+	const fewestInRace = 2
+	clients, err := strconv.Atoi(p.Settings.Params["clients"])
+	if err != nil || clients <= fewestInRace || p.exceedsDefault("clients") {
+		return ""
+	}
+
+	req.Params = subject.Merged(req.Params, map[string]string{"clients": strconv.Itoa(clients - 1)})
+	if _, err := p.Target.planAgain(req, nil); err != nil {
+		return ""
+	}
+	return p.commandFor(req)
 }
 
 // proofCommand returns the arguments that prove req for any number of clients, or "" if no proof applies.

@@ -57,8 +57,8 @@ func pastLimit(r *report.Report) (facts Facts) {
 	if a == nil {
 		return facts
 	}
-	if a.Smaller != "" {
-		facts = facts.WithCommands("Smaller", CheckCommand(r, a.Smaller))
+	for _, arguments := range nonEmpty(a.FewerClients, a.Smaller) {
+		facts = facts.WithCommands("Smaller", CheckCommand(r, arguments))
 	}
 	if a.Proof != "" {
 		facts = facts.WithCommands("Prove", "lockcheck prove "+Spell(r, a.Proof))
