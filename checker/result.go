@@ -212,6 +212,9 @@ type Why struct {
 	Clients []string `json:",omitempty"`
 	// Starved is the client that never gets the lock in the loop of a trace, if that is the missed goal.
 	Starved string `json:",omitempty"`
+	// LeftWithLock is the number, from 1, of the step in which a client of a Go model leaves after its
+	// job although it still holds the lock, or 0.
+	LeftWithLock int `json:",omitempty"`
 }
 
 // conclude draws the verdict: unsafe before incomplete before safe.

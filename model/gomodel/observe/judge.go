@@ -48,6 +48,7 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 
 	observed := m.Definition().Observed
 	observed.Busy = func(s S) uint8 { return busyClients(observer(s)) }
+	observed.Stopped = func(s S) uint8 { return stoppedClients(observer(s)) }
 	if start.resources > 1 {
 		observed.OnRequest = append(observed.OnRequest, definition.Condition[S]{
 			Label:     definition.Label{Name: "no-cross-resource-stale-write"},
@@ -55,6 +56,16 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 			Holds:     func(s S) bool { return !observer(s).crossedResources },
 		})
 	}
+}
+
+// stoppedClients returns a bit for each client that has stopped for good.
+func stoppedClients(o Observer) (stopped uint8) {
+	for c := range int(o.clients) {
+		if o.client[c].stopped {
+			stopped |= 1 << c
+		}
+	}
+	return stopped
 }
 
 // busyClients returns a bit for each client that waits or is in a job.

@@ -112,9 +112,9 @@ func TestDetailsDoNotCallIgnoredWhatTheLimitUses(t *testing.T) {
 func TestIncompleteSaysHowToGoOn(t *testing.T) {
 	r := ttlReport()
 	r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitStates, Value: "10"}}
-	r.Alternatives = &report.Alternatives{Smaller: "ttl --faults none"}
+	r.Alternatives = &report.Alternatives{Smaller: "ttl --faults none", FewerClients: "ttl --clients 2"}
 	a := AnswerOf(r)
-	wantLines(t, a.Facts, "Next: raise --max-states", "Smaller: lockcheck check ttl --faults none")
+	wantLines(t, a.Facts, "Next: raise --max-states", "Smaller: lockcheck check ttl --clients 2", "Smaller: lockcheck check ttl --faults none")
 	if a.Facts[0].IsCommand() || !a.Facts[1].IsCommand() {
 		t.Errorf("only the second is a command: %v", a.Facts)
 	}
@@ -162,5 +162,34 @@ func TestFiguresHaveTheConditionsOfACheck(t *testing.T) {
 		if !slices.Contains(lines(facts), caveat) {
 			t.Errorf("%s has only %q", name, lines(facts))
 		}
+	}
+}
+
+func TestEachImmunityHasItsConditionOrReason(t *testing.T) {
+	r := ttlReport()
+	r.Exposure = &report.Exposure{Faults: []report.FaultEffect{
+		{Kind: "pause", Outcome: report.Immune, Reason: "it is alone", Assumes: "there is one. Two can race."},
+		{Kind: "clock-jump", Outcome: report.Immune, Reason: "it has no clock"},
+		{Kind: "crash", Outcome: report.Immune, Reason: "it is alone", Assumes: "there is one. Two can race."},
+	}}
+	wantLines(t, immunityNotes(r),
+		"No effect: A client pause and a client crash cannot affect this lock if there is one. Two can race.",
+		"No effect: A clock jump cannot affect this lock: it has no clock.")
+}
+
+func TestGoModelGetsTheHintOnLeavingTooSoon(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.GoModel = true
+	stuck := r.Violation()
+	stuck.Kind = "liveness"
+	stuck.Trace.Steps = []checker.Step{{Actor: "A", Party: "A"}, {Actor: "B", Party: "B"}}
+	for step, want := range []string{"", "In step 1, A leaves although it holds the lock", "In step 2, B leaves"} {
+		stuck.Trace.Why.LeftWithLock = step
+		if got := LeavingHint(stuck); !strings.HasPrefix(got, want) || (got == "") != (want == "") {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	if got := claimSentences(r); !slices.Contains(got, LeavingHint(stuck)) {
+		t.Errorf("the long result lacks it: %q", got)
 	}
 }

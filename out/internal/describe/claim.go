@@ -36,7 +36,7 @@ func verdictClaim(r *report.Report) []string {
 			return nonEmpty(first, countText(r, q))
 		}
 		if r.GoModel { // no format may hide that the data is safe
-			return nonEmpty(first, scene.StuckText(q.Trace), scene.LoopText(q.Trace), aboutMostSevere(r, r.Violation()), Start(r, q))
+			return nonEmpty(first, scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), aboutMostSevere(r, r.Violation()), Start(r, q))
 		}
 		return nonEmpty(first, scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:

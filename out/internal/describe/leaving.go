@@ -15,6 +15,11 @@ func LeavingHint(q *checker.PropertyResult) string {
 	if q.Kind != "liveness" && q.Kind != "deadlock" {
 		return ""
 	}
+	if n := q.Trace.Why.LeftWithLock; n > 0 {
+		return fmt.Sprintf("In step %d, %s leaves although it holds the lock, because the model has it in no wait or job there. ", n, q.Trace.Steps[n-1].Actor) +
+			"If a real client always goes on from there, correct the model. " +
+			"In a release, call `Expire` in the request that frees the lock, and `End` only in the last request."
+	}
 	for i, step := range q.Trace.Steps {
 		isLastOfClient := slices.Contains(step.Calls, "note_leave") && !slices.Contains(step.Calls, "note_leave_early")
 		if !isLastOfClient {

@@ -27,6 +27,7 @@ type Model struct {
 	clients            []client
 	typed              typedFunctions
 	busy               func(state []uint64) uint8 // a bit for each client that waits or works; nil without an observer
+	stopped            func(state []uint64) uint8 // likewise, for each that has stopped for good
 }
 
 type declaredStep struct {
@@ -120,6 +121,7 @@ func Load[S any](m *gomodel.Model[S]) (*Model, error) {
 	}
 	if busy := def.Observed.Busy; busy != nil {
 		loaded.busy = func(state []uint64) uint8 { return busy(*view[S](state)) }
+		loaded.stopped = func(state []uint64) uint8 { return def.Observed.Stopped(*view[S](state)) }
 	}
 	return loaded, nil
 }

@@ -6,6 +6,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/trace"
 	"lockcheck/model/gomodel"
 	"lockcheck/model/murphi"
 )
@@ -79,6 +80,28 @@ func (s *System) stuckClients(t *checker.Trace) (names []string) {
 		}
 	}
 	return names
+}
+
+// leftWithLock returns [checker.Why.LeftWithLock] for a stuck run. The client's last step before it
+// leaves must have ended its job without a fault, since its release may then have steps still to take.
+func (s *System) leftWithLock(t *checker.Trace) int {
+	if s.stopped == nil {
+		return 0
+	}
+	endedJob := map[string]bool{} // by party, in its last step
+	state := s.starts()[t.StartInstance]
+	for i, instance := range t.Instances {
+		st := s.steps[instance.Rule]
+		next := s.successor(st, state)
+		leaves := st.fault == "" && s.stopped(next) != s.stopped(state)
+		holds := trace.Observation{Func: "holds", Arg: st.party, Value: "true"}
+		if leaves && endedJob[st.party] && slices.Contains(t.Steps[i].State.Observed, holds) {
+			return i + 1
+		}
+		endedJob[st.party] = st.fault == "" && s.busy(state)&^s.busy(next) != 0
+		state = next
+	}
+	return 0
 }
 
 // alwaysBusy returns the clients that are busy in every state that reliable steps lead to, or none if those are too many.

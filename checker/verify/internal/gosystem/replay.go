@@ -51,6 +51,7 @@ func (s *System) replay(property checker.PropertyResult) error {
 			if c.Name == observerGoal {
 				t.Why.Clients = s.stuckClients(t)
 			}
+			t.Why.LeftWithLock = s.leftWithLock(t)
 			t.Continued = s.continued(t, state)
 		}
 	}

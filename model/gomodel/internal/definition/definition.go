@@ -24,6 +24,8 @@ type Model[S any] struct {
 type Observed[S any] struct {
 	// Busy returns a bit for each client that waits or is in a job. It may be nil.
 	Busy func(S) uint8
+	// Stopped returns a bit for each client that has stopped for good. It is set if Busy is.
+	Stopped func(S) uint8
 	// OnRequest are invariants that a check includes only if it selects them.
 	OnRequest []Condition[S]
 }
