@@ -17,7 +17,8 @@ import (
 // This file judges the takeover of a user's model by its slowest run.
 
 // judgeSlowest holds every run of a model to its declared wait and, if one exceeds that, to the allowed wait.
-func judgeSlowest(ctx context.Context, c subject.Check, declared, allowed time.Duration) Confirmation {
+// Both leave out the setback, which a clock that steps back adds to any wait.
+func judgeSlowest(ctx context.Context, c subject.Check, declared, allowed, setback time.Duration) Confirmation {
 	hold := limits.NewHold(ctx, c)
 	wait := declared
 	overrun := hold.Outlasts(wait)
@@ -31,7 +32,7 @@ func judgeSlowest(ctx context.Context, c subject.Check, declared, allowed time.D
 	case overrun.Limit != nil:
 		return Confirmation{limit: overrun.Limit}
 	case overrun.Found:
-		return Confirmation{exceeds: formatDuration(wait), run: runText(hold.Run(overrun))}
+		return Confirmation{exceeds: formatDuration(wait + setback), run: runText(hold.Run(overrun))}
 	case overrun.Unjudged != "" && exceedsDeclared:
 		return Confirmation{unjudged: "some run exceeds it, and " + overrun.Unjudged, waiter: waiterAssumption(c)}
 	case overrun.Unjudged != "":

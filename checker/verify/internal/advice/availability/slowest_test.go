@@ -28,6 +28,13 @@ func TestLateTakeoverShowsItsRun(t *testing.T) {
 		"A crashes and restarts (at 0s); the crashed holder's lock still stands (at 40.001s)")
 }
 
+func TestEveryFormatCanSayThatATimeIsOnlyDeclared(t *testing.T) {
+	r := advicetest.Must(checkTakeover(t.Context(), advicetest.Heartbeat("[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, inf)"), "40s"))
+	if caveats := strings.Join(r.Caveats, " "); !strings.Contains(caveats, "only declared: a dead holder's lock may wait") {
+		t.Error(caveats)
+	}
+}
+
 // In each of these, `holds` is missing or ends in time, but the others stay blocked.
 func TestSlowestRunOnlyAddsFailures(t *testing.T) {
 	blockedBy := func(rules string) []string {

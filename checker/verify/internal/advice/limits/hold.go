@@ -2,8 +2,8 @@ package limits
 
 import (
 	"context"
-	"errors"
 	"math/big"
+	"slices"
 	"time"
 
 	"lockcheck/checker"
@@ -22,11 +22,12 @@ const (
 	lacksFunctions = "the model lacks the observe function `holds` or `believes`"
 	hasOneClient   = "the check has only one client"
 	neverCrashes   = "no holder crashes in the model"
+	unknownVictim  = "a rule for a crash does not have exactly one client as a parameter"
 	freedByCrash   = "`holds` ends with the crash"
 	freedByOther   = "another client can take or free a dead holder's lock, and may be late"
-	hasOpenExpiry  = "a step that frees a dead holder's lock has no upper bound on its delay"
+	hasOpenExpiry  = "a dead holder's lock may wait for a step whose delay has no upper bound"
 	tooLarge       = "the search for the slowest takeover is too large"
-	cannotSearch   = "the search for the slowest takeover fails on this model"
+	cannotSearch   = "the search for the slowest takeover does not work on this model"
 )
 
 // A Hold searches the runs in which a holder crashes, and follows its lock until that is freed.
@@ -34,6 +35,8 @@ type Hold struct {
 	ctx      context.Context
 	oracle   *oracle
 	obstacle string // why there is no oracle
+	// missesCrashes says that the searches leave out some rule for a crash. They can still find a failure.
+	missesCrashes bool
 }
 
 // An Overrun says whether the lock of a crashed holder can outlast some time. At most one of Found,
@@ -58,15 +61,20 @@ func NewHold(ctx context.Context, c subject.Check) *Hold {
 		return &Hold{obstacle: hasOneClient}
 	}
 
+	if !slices.Contains(c.Model.FaultKinds(), "crash") {
+		return &Hold{obstacle: neverCrashes}
+	}
+
 	s := newSurvey(ctx, c, holdBudget)
 	change := s.withFaults()
 	change.Faults = "crash=1"
 	change.Properties = holdInvariants()
-	change.Extend = func(m *syntax.Model) error { return addHoldObserver(m, clients.String()) }
-	observed, err := c.With(change)
-	if errors.Is(err, errNoCrash) {
-		return &Hold{obstacle: neverCrashes}
+	followsAll := false
+	change.Extend = func(m *syntax.Model) error {
+		followsAll = addHoldObserver(m, clients.String())
+		return nil
 	}
+	observed, err := c.With(change)
 	if err != nil {
 		return &Hold{obstacle: cannotSearch}
 	}
@@ -74,7 +82,7 @@ func NewHold(ctx context.Context, c subject.Check) *Hold {
 	if err != nil {
 		return &Hold{obstacle: cannotSearch}
 	}
-	return &Hold{ctx: ctx, oracle: o}
+	return &Hold{ctx: ctx, oracle: o, missesCrashes: !followsAll}
 }
 
 // Outlasts searches for a run in which the lock still stands later than wait after the crash.
@@ -100,11 +108,15 @@ func (h *Hold) Outlasts(wait time.Duration) Overrun {
 	if !decided {
 		return h.undecided()
 	}
+	if h.missesCrashes && !overrun.Found {
+		return Overrun{Unjudged: unknownVictim}
+	}
 	overrun.deadline = deadline
 	return overrun
 }
 
-// classify judges a model by the kinds of run that occur in it.
+// classify judges a model by the kinds of run that occur in it. Each question is a search, so a correct
+// lock leaves after the second.
 func classify(occurs func(invariants ...string) bool) Overrun {
 	switch {
 	case !occurs(holderCrashes):
@@ -117,9 +129,22 @@ func classify(occurs func(invariants ...string) bool) Overrun {
 		return Overrun{Unjudged: freedByCrash}
 	case occurs(otherTakesIt):
 		return Overrun{Unjudged: freedByOther}
-	case !occurs(openExpiry):
-		return Overrun{Found: true, evidence: standsLate}
-	case occurs(timerEndsLate): // so the lock is late even if nothing keeps it waiting
+	}
+	return classifyLate(occurs)
+}
+
+// classifyLate judges a lock that stands late in some run. That is not its fault if it only waits for a
+// step without an upper bound.
+func classifyLate(occurs func(invariants ...string) bool) Overrun {
+	expiresAlone := !occurs(lateAlone)
+	switch {
+	case expiresAlone && occurs(othersProlong): // as by retries that extend the lease
+		return Overrun{Found: true, evidence: othersProlong}
+	case expiresAlone: // the service itself suspends the expiry, for an unknown time
+		return Overrun{Unjudged: hasOpenExpiry}
+	case !occurs(openExpiry): // no such step would help
+		return Overrun{Found: true, evidence: lateAlone}
+	case occurs(timerEndsLate): // it is late even if it waits for none
 		return Overrun{Found: true, evidence: timerEndsLate}
 	}
 	return Overrun{Unjudged: hasOpenExpiry}

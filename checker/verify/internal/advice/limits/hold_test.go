@@ -43,6 +43,33 @@ func TestSlowestTakeover(t *testing.T) {
 	openExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, inf)"}
 	requests := []string{`  rule "Write"`, `rule "Ask" runs(c, idle) & !has_requested[c] ==> begin note_request(c); end;
 		rule "Write"`}
+	flag := func(name string) []string {
+		return []string{"  paused: array", "  " + name + ": boolean;\n  paused: array", "clear sent;", "clear sent; " + name + " := false;"}
+	}
+	failedRequestProlongs := slices.Concat(flag("failed"), advicetest.WithRules(`
+		rule "Fail"  --! delay [1s, inf)
+			runs(c, idle) & !isundefined(holder) & !holds(c) & !failed ==> begin failed := true; end;
+		rule "Prolong"  --! delay [0, 1s] restarts "Expire"(c)
+			holds(c) & failed ==> begin failed := false; end;`))
+	freesOnRequest := slices.Concat(flag("asked"), advicetest.WithRules(`
+		rule "Ask"  --! delay [0, inf) restarts "Free"(c)
+			runs(c, idle) & !holds(c) & !asked ==> begin asked := true; end;
+		rule "Free"  --! delay [0, 1s]
+			holds(c) & lapsed & asked ==> begin undefine holder; asked := false; note_expiry(c); end;`))
+	suspendsExpiry := slices.Concat(flag("busy"), []string{
+		"holds(c) & (TIMED", "holds(c) & !busy & (TIMED",
+		"-- The faults,", `rule "Compact"  --! delay [0, inf)
+			!isundefined(holder) & !believes(holder) ==> begin busy := !busy; end;
+			-- The faults,`,
+	})
+	crashWith := func(params, victim string) []string {
+		return []string{
+			"  token_t: 0..TOP;", "  worker: client;\n  token_t: 0..TOP;",
+			"!has_left(c) & !paused[c] ==> begin reset(c);", "phase[c] = working ==> begin reset(c);",
+			"-- Hazards.", "ruleset " + params + ` do rule "Die"  --! fault crash
+				phase[` + victim + "] = inserted ==> begin reset(" + victim + "); end; end;\n-- Hazards.",
+		}
+	}
 
 	for i, c := range []struct {
 		name  string
@@ -52,7 +79,7 @@ func TestSlowestTakeover(t *testing.T) {
 	}{
 		{"the expiry is set later", advicetest.ExpirySetLater(), "", late},
 		{"a waiter steals an expired row", slices.Concat(marks, steals), "", "only declared: another client can take"},
-		{"the expiry has no upper bound", openExpiry, "", "only declared: a step that frees"},
+		{"the expiry has no upper bound", openExpiry, "", "only declared: a dead holder's lock may wait"},
 		{"the owner acquires again, and renews until it releases", slices.Concat(reentrant, []string{"begin return believes(c);", "begin return in_job(c);"}), "", inTime},
 		{"a slow sweep, and other steps without a bound", slices.Concat(marks, deletes("[0, 60s]"), requests), "", late},
 
@@ -61,9 +88,15 @@ func TestSlowestTakeover(t *testing.T) {
 		{"a dead client believes, and the expiry is set later", slices.Concat(staysDead, advicetest.ExpirySetLater()), "", late},
 		{"retries prolong the lease, and the owner may acquire again", slices.Concat(reentrant, retries("[1s, 1s]")), "", late},
 		{"irregular retries prolong the lease", retries("[1s, inf)"), "", late},
+		{"a failed request is followed by one that prolongs the lease", failedRequestProlongs, "", late},
+		{"irregular retries, and the expiry is set later", slices.Concat(retries("[1s, inf)"), advicetest.ExpirySetLater()), "", late},
+		{"the service frees an expired row on request", slices.Concat(marks, freesOnRequest), "", "and a dead holder's lock may wait"},
+		{"the service may suspend the expiry", suspendsExpiry, "", "only declared: a dead holder's lock may wait"},
+		{"the crash has another parameter first", slices.Concat(advicetest.ExpirySetLater(), crashWith("b: boolean; w: worker", "w")), "", late},
+		{"the crash has two clients", slices.Concat(advicetest.ExpirySetLater(), crashWith("w: worker; d: client", "d")), "", "only declared: a rule for a crash"},
 		{"heartbeats go on until the release", []string{"begin return believes(c);", "begin return in_job(c);"}, "", inTime},
 		{"a waiter need not wait for the sweep", slices.Concat(marks, steals, deletes("[0, 60s]")), "", "only declared: another client can take"},
-		{"an expiry without a bound precedes a prompt sweep", slices.Concat(marks, openExpiry, deletes("[0, 1s]")), "", "only declared: a step that frees"},
+		{"an expiry without a bound precedes a prompt sweep", slices.Concat(marks, openExpiry, deletes("[0, 1s]")), "", "only declared: a dead holder's lock may wait"},
 		{"the sweep ends at the limit", slices.Concat(marks, deletes("[0, 8s]")), "", "at most 40s"},
 		{"the sweep ends just after it", slices.Concat(marks, deletes("[0, 8001ms]")), "", late},
 		{"holds ends with the crash", []string{
