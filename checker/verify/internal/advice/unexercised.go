@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,7 +14,6 @@ import (
 	"lockcheck/checker/verify/internal/subject/probe"
 	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/roles"
 )
 
 // Limits on the states of each search that compares a value with its default. Most values show
@@ -27,7 +27,8 @@ var (
 // under another fault. Package relevance cannot tell, because some enabled rule reads such a parameter.
 // It is no caveat, because advice must not change an exit status.
 func NoteUnexercised(ctx context.Context, check subject.Check, r *report.Report) error {
-	if check.Request.Prove || check.Request.Fair {
+	// These results have parts that a comparison of two plain searches would miss.
+	if check.Request.Prove || check.Request.Fair || check.Request.HasRequirements() {
 		return nil
 	}
 	for _, setting := range givenChoices(check) {
@@ -36,7 +37,7 @@ func NoteUnexercised(ctx context.Context, check subject.Check, r *report.Report)
 			return err
 		}
 		if kind != "" {
-			const note = "--%s %s makes no difference to this result, but matters with --faults %s"
+			const note = "--%s %s does not change this verdict, but matters with --faults %s"
 			r.Notes = append(r.Notes, fmt.Sprintf(note, setting.Flag, phrase.Quote(setting.Value), kind))
 		}
 	}
@@ -49,8 +50,8 @@ func givenChoices(check subject.Check) (given []relevance.Setting) {
 	params := murphi.Params(check.Model)
 	for _, setting := range relevance.Settings(check.Config) {
 		isParam := slices.ContainsFunc(params, func(p murphi.ParamInfo) bool { return p.Flag == setting.Flag })
-		isSize := setting.Flag == "clients" || setting.Flag == roles.Flag(check.Model, "nodes")
-		isFencing := check.Request.GuardByFencing && setting.Flag == roles.Flag(check.Model, "guard")
+		isSize := setting.Flag == "clients" || setting.Flag == check.FlagOf("nodes")
+		isFencing := check.Request.GuardByFencing && setting.Flag == check.FlagOf("guard")
 		if isParam && setting.Value != "" && !isSize && !isFencing && setting.Matters(check.Config) {
 			given = append(given, setting)
 		}
@@ -58,14 +59,16 @@ func givenChoices(check subject.Check) (given []relevance.Setting) {
 	return given
 }
 
-// exercisingFault returns the likeliest other fault under which a flag changes the search. It returns
-// "" if it finds none, or if the flag may change the check itself, which violates these properties.
+// exercisingFault returns the likeliest other fault under which a flag changes the violations, or else
+// the number of states. It returns "" if it finds none, or if the flag may change the check itself, which
+// violates these properties.
 func exercisingFault(ctx context.Context, check subject.Check, flag string, violated []string) (string, error) {
 	own, err := effectOf(ctx, check, flag, subject.Effort{Until: violated}, limitsUnderOwnFaults)
 	if own != noEffect {
 		return "", err
 	}
 
+	changesCount := ""
 	_, off := check.Faults()
 	for _, kind := range slices.SortedStableFunc(slices.Values(off), words.CompareProminence) {
 		if slices.Contains(check.Entry.NotModelled, kind) {
@@ -83,11 +86,14 @@ func exercisingFault(ctx context.Context, check subject.Check, flag string, viol
 		if err != nil {
 			return "", err
 		}
-		if other == someEffect {
+		switch other {
+		case otherViolations:
 			return kind, nil
+		case otherCount:
+			changesCount = cmp.Or(changesCount, kind)
 		}
 	}
-	return "", nil
+	return changesCount, nil
 }
 
 // An effect says whether a value changes the violations or the number of states of a search.
@@ -96,7 +102,8 @@ type effect int
 const (
 	unknownEffect effect = iota
 	noEffect
-	someEffect
+	otherCount
+	otherViolations
 )
 
 // effectOf compares a check with the one in which a flag has its default, under rising limits.
@@ -128,14 +135,16 @@ func effectOf(ctx context.Context, check subject.Check, flag string, effort subj
 func compareSearches(a, b probe.Answer) effect {
 	differ := a.Size() != b.Size() || !slices.Equal(a.Violated(), b.Violated())
 	switch {
+	case slices.ContainsFunc(a.Violated(), b.Holds), slices.ContainsFunc(b.Violated(), a.Holds):
+		return otherViolations
 	case finished(a) && finished(b) && !differ:
 		return noEffect
 	case finished(a) && finished(b):
-		return someEffect
+		return otherCount
 	case finished(a) && b.Size() > a.Size(), finished(b) && a.Size() > b.Size():
-		return someEffect
+		return otherCount
 	case probe.TooLarge(a.Result) && probe.TooLarge(b.Result) && a.Limit.Value == b.Limit.Value && differ:
-		return someEffect
+		return otherCount
 	}
 	return unknownEffect
 }

@@ -46,9 +46,10 @@ func TestValueThatOnlyAnotherFaultExercisesGetsANote(t *testing.T) {
 		target      *verify.Target
 		words, want string
 	}{
-		{advicetest.Text(retrying), "retry=true", "[--retry true makes no difference to this result, but matters with --faults loss]"},
+		{advicetest.Text(retrying), "retry=true", "[--retry true does not change this verdict, but matters with --faults loss]"},
 		{advicetest.Text(retrying), "retry=true faults=loss", "[]"},
 		{advicetest.Text(retrying), "retry=false", "[]"},
+		{advicetest.Library("ttl"), "guard=reject-lower faults=none", "[--guard reject-lower does not change this verdict, but matters with --faults pause]"},
 		{advicetest.Text(retrying, "begin lost := 1", "begin lost := 0"), "retry=true", "[]"},
 	} {
 		r := completed(t, plan(c.target, c.words))
