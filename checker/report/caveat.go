@@ -49,6 +49,7 @@ const (
 	AboutOmissions                          // it lists [Report.Omissions]
 	AboutUntimedDuration                    // a duration that only a timed check would use
 	AboutDefaultDurations                   // the durations that nobody gave
+	AboutWorkInLease                        // the work finishes within the lease
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

@@ -22,6 +22,10 @@ type Condition struct {
 	Sentences string `json:"-"`
 	// IsClause says that Text can follow "if".
 	IsClause bool `json:"-"`
+	// ExemptsFault says that it is why some fault cannot affect the lock.
+	ExemptsFault bool `json:"-"`
+	// BoundsWork says that it stands for the job's time, so that a timed check of slow work lacks it.
+	BoundsWork bool `json:"-"`
 }
 
 // Assumed returns a condition that is no caveat. clause completes "SAFE assumes that".
@@ -45,7 +49,7 @@ func (k CaveatKind) IsCondition() bool {
 // AsCondition returns a caveat whose kind [CaveatKind.IsCondition] as a condition.
 func (c Caveat) AsCondition() Condition {
 	text := strings.TrimSuffix(cmp.Or(c.Condition, c.Brief, c.Text), ".")
-	return Condition{Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text, IsClause: c.Condition != ""}
+	return Condition{Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text, IsClause: c.Condition != "", BoundsWork: c.About == AboutWorkInLease}
 }
 
 // Restates reports whether a caveat only repeats the restriction in a list.

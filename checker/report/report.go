@@ -54,6 +54,8 @@ type Report struct {
 	DurationsUndecided bool
 	// IgnoredTimers says that the check leaves out the timers of a user's model.
 	IgnoredTimers bool
+	// HarmlessJump is the size of a clock jump that is too small to end a lease in any run, or empty.
+	HarmlessJump string `json:"-"`
 	// Timers returns those of one of the report's traces, or nil if no time passes in it. It
 	// replays the trace, which only a picture is worth. It is nil without a timed trace.
 	Timers func(*checker.Trace) []Timer `json:"-"`

@@ -43,6 +43,8 @@ type Job struct {
 	Flag, Step string
 	// Outlasts is the lease if nothing renews it and the job is at least as long, and otherwise empty.
 	Outlasts string
+	// IsDefault says that Time is the library's, because the user gave none.
+	IsDefault bool
 }
 
 // Downtime is the time for which a restart or failover cuts off a client. A check of safety does

@@ -157,7 +157,9 @@ func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool
 func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *report.Report {
 	exact := *res
 	exact.Proof = nil
-	r := p.exactPlan(res).describe(ctx, &exact)
+	sample := *p.exactPlan(res)
+	sample.forAnyClients = true
+	r := sample.describe(ctx, &exact)
 	r.Result = res
 	r.Command = p.command()
 	r.Clients = 0

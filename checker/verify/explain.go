@@ -99,13 +99,13 @@ func (p *Plan) addTableCaveats(ctx context.Context, table *Plan, r *report.Repor
 	}
 
 	effects := cmp.Or(r.Exposure, &report.Exposure{})
-	table.addConditionsOfColumn(r, effects.Faults)
+	table.addConditionsOfColumn(ctx, r, effects.Faults)
 	if fix := effects.Fix; fix != nil {
 		repaired, err := table.with(subject.Change{Params: fix.Params})
 		if err != nil {
 			return err
 		}
-		repaired.addConditionsOfColumn(r, fix.Faults)
+		repaired.addConditionsOfColumn(ctx, r, fix.Faults)
 	}
 
 	if p.Target.Entry != nil { // only a user's model is searched for common mistakes
@@ -124,7 +124,7 @@ func (p *Plan) addTableCaveats(ctx context.Context, table *Plan, r *report.Repor
 }
 
 // addConditionsOfColumn adds to r the conditions of the cells that call p safe, also up to some length.
-func (p *Plan) addConditionsOfColumn(r *report.Report, column []report.FaultEffect) {
+func (p *Plan) addConditionsOfColumn(ctx context.Context, r *report.Report, column []report.FaultEffect) {
 	var spared []string
 	for _, effect := range column {
 		if effect.Spares() || effect.From != "" {
@@ -132,7 +132,9 @@ func (p *Plan) addConditionsOfColumn(r *report.Report, column []report.FaultEffe
 		}
 	}
 	if spared != nil {
-		caveat.AddConditionsOfSafePart(p.config(), r, spared...)
+		config := p.config()
+		config.Overrun = caveat.EffectOfOverrunUnder(ctx, p.subject(), spared)
+		caveat.AddConditionsOfSafePart(config, r, spared...)
 	}
 }
 

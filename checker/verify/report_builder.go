@@ -29,7 +29,9 @@ type reportBuilder struct {
 // reportOf returns the report of a result that the plan's own model has given.
 func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report {
 	r := p.resultOnly(res)
-	reportBuilder{p.subject(), r}.build(ctx)
+	check := p.subject()
+	check.ForAnyClients = p.forAnyClients
+	reportBuilder{check, r}.build(ctx)
 	r.Alternatives = p.alternatives(res)
 	return r
 }
@@ -41,6 +43,11 @@ func (b reportBuilder) build(ctx context.Context) {
 	}
 	config := *b.Config
 	config.HarmlessJump = b.jumpIsHarmless(ctx)
+	if config.HarmlessJump {
+		jump, _ := b.DurationOf(limits.SizeOf(b.Check, subject.ClockJump))
+		r.HarmlessJump = jump.Text
+	}
+	config.Overrun = caveat.EffectOfOverrun(ctx, b.Check, res)
 	caveat.Apply(ctx, &config, r)
 	pacing.Add(b.Config, r)
 

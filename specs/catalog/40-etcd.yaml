@@ -17,6 +17,7 @@ conditions:
   - {faults: [restart, failover], assumes: the cluster keeps its data}
 verdict: unsafe
 recipe: etcd-go
+token: Use the create revision of your own key as the token.
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction"}

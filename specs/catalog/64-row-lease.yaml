@@ -78,7 +78,7 @@ verdict: unsafe
 notes:
   - Each host uses its own clock, unless the provider is configured with usingDbTime(), which is --clock database.
   - locked_by is the host name. For two runs on one host, or for ShedLock 6 and older, use --unlock unchecked.
-  - The lease is not renewed, so pass the job's run time as --work.
+  - The lease is not renewed, so pass the job's run time as --job-time.
 cannot-change: [guard, reads]
 repairs:
   - {params: {guard: in-store}, title: "start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE); locked_by is the host, so let no two runs overlap on one host"}

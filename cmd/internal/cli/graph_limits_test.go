@@ -34,7 +34,7 @@ func TestPicturesSearchOnlyForWhatTheyDraw(t *testing.T) {
 	for command, want := range map[string][]string{
 		"graph ttl --pause 45s":                  {"margin"},
 		"graph ttl --pause 45s --format mermaid": nil,
-		"graph ttl-fencing":                      {"--guard none"},
+		"graph ttl-fencing":                      {"--hold overruns", "--guard none"}, // the first decides a caveat
 	} {
 		var tasks []string
 		for _, m := range regexp.MustCompile(`(?m)\ds \((.*)\)$`).FindAllStringSubmatch(everyProgressLine(command), -1) {

@@ -32,9 +32,9 @@ func (a *app) thresholdCommand() *cobra.Command {
 		Short: "Find the pause, delay and drift that are safe with your settings",
 		Long: "threshold shows the longest pause, delay and drift that is safe, the outage that\n" +
 			"the holder survives, the failover time, and which other faults break the lock.\n" +
-			"With --pause, --delay, --work or --outage it recommends settings that meet them\n" +
-			"with 20% to spare and keep your present margins. If --max-failover needs shorter\n" +
-			"durations, it shows the smallest change and what that costs.\n\n" +
+			"With --pause, --delay, --job-time or --outage it recommends settings that meet\n" +
+			"them with 20% to spare and keep your present margins. If --max-failover needs\n" +
+			"shorter durations, it shows the smallest change and what that costs.\n\n" +
 			"--vary finds where one duration flips the verdict, with the counterexample. It\n" +
 			"bisects if the verdict is monotone; otherwise it checks every step from --from\n" +
 			"to --to. The durations are flags: see `lockcheck show PROTOCOL`.",

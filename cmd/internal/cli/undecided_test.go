@@ -78,7 +78,8 @@ func TestGuardedLockNeedsNoTimedSearch(t *testing.T) {
 	}
 	for _, lock := range effort.FewerRows(t, locks[:2], locks) {
 		got, searches := cut{}.run(t, strings.Fields("compare "+lock+" --ttl 10s --faults default --expect safe --fail-on ignored --format json"), "")
-		if got.Exit != cli.ExitOK || searches != 1 {
+		const most = 2 // the verdict's, and one with overrunning work for its caveats
+		if got.Exit != cli.ExitOK || searches > most {
 			t.Errorf("%s: status %d after %d searches\n%s%s", lock, got.Exit, searches, got.Out, got.Err)
 		}
 	}

@@ -73,7 +73,7 @@ func (g *Gate) complete(files []verify.ConfigFile, timingGiven bool) error {
 	canFail := hasSizedFault || hasFaults || hasWork || timedWithFaults || req.HasRequirements()
 	if !canFail {
 		return errors.New("a gate needs a requirement, or it would pass whatever you deploy; " +
-			"add the --pause, --delay, --work, --outage or --faults to survive, or a --max-failover. `lockcheck threshold` shows what your settings tolerate")
+			"add the --pause, --delay, --job-time, --outage or --faults to survive, or a --max-failover. `lockcheck threshold` shows what your settings tolerate")
 	}
 	if hasSizedFault && timingGiven && !req.Timed {
 		return errors.New("--pause, --delay and --clock-jump make a timed check; omit --timing any")

@@ -183,10 +183,17 @@ func safeScope(r *report.Report) string {
 // immuneScope is [safeScope] for faults that do not apply to the lock. An outage or a dead holder
 // does affect it, so the requirements come first.
 func immuneScope(r *report.Report) string {
-	if requirements := separateChecks(r, nil); requirements != "" {
-		return "for " + requirements + "; " + phrase.And(faultNames(r)) + " cannot affect this lock"
+	var conditions []string
+	for _, condition := range r.OtherConditions {
+		if condition.ExemptsFault {
+			conditions = appendNew(conditions, condition.Text)
+		}
 	}
-	return "because these faults cannot affect this lock"
+	immune := " cannot affect this lock" + provided(conditions)
+	if requirements := separateChecks(r, nil); requirements != "" {
+		return "for " + requirements + "; " + phrase.And(faultNames(r)) + immune
+	}
+	return "because these faults" + immune
 }
 
 // faultNames names the faults of a check without their bounds: "a clock jump".

@@ -193,3 +193,34 @@ func TestGoModelGetsTheHintOnLeavingTooSoon(t *testing.T) {
 		t.Errorf("the long result lacks it: %q", got)
 	}
 }
+
+func TestAnswerNamesADefaultJobThatItRestsOn(t *testing.T) {
+	anyLength := &report.FaultLimit{Flag: "work", LastSafe: "24h"}
+	for name, c := range map[string]struct {
+		r    *report.Report
+		job  report.Job
+		work *report.FaultLimit
+		want bool
+	}{
+		"UNSAFE":              {r: ttlReport("no-stale-write"), job: report.Job{Time: "15s", IsDefault: true}, want: true},
+		"SAFE":                {r: ttlReport(), job: report.Job{Time: "0s", IsDefault: true}, want: true},
+		"the user's job":      {r: ttlReport("no-stale-write"), job: report.Job{Time: "15s"}},
+		"UNSAFE with any job": {r: ttlReport("no-stale-write"), job: report.Job{Time: "0s", IsDefault: true}},
+		"SAFE with any job":   {r: ttlReport(), job: report.Job{Time: "0s", Flag: "work", IsDefault: true}, work: anyLength},
+	} {
+		c.r.Job, c.r.Work = &c.job, c.work
+		sentences := strings.Join(AnswerOf(c.r).Sentences, " ")
+		if got := strings.Contains(sentences, c.job.Time+", the default. Give yours with --job-time."); got != c.want {
+			t.Errorf("%s: %s", name, sentences)
+		}
+	}
+}
+
+func TestImmuneHeadlineHasItsCondition(t *testing.T) {
+	r := ttlReport()
+	r.Qualifier.Mark = report.NotApplicable
+	r.OtherConditions = []report.Condition{{Text: "no node has a replica", ExemptsFault: true}, {Text: "a client waits"}}
+	if got := HeadlineOf(r).Clause; got != "because these faults cannot affect this lock if no node has a replica" {
+		t.Error(got)
+	}
+}

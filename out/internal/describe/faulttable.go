@@ -22,7 +22,7 @@ type Explanation struct {
 
 // ExplanationOf describes an explanation whose report has an exposure.
 func ExplanationOf(e *report.Explanation) Explanation {
-	x := Explanation{Caption: faultTableCaption(e.Report), Table: faultTable(e.Report), Facts: faultTableNotes(e)}
+	x := Explanation{Caption: joined(defaultJobOfFigures(e.Report), faultTableCaption(e.Report)), Table: faultTable(e.Report), Facts: faultTableNotes(e)}
 	if e.Report.Result.Verdict == checker.Safe {
 		x.Except = exceptTogether(e)
 	}

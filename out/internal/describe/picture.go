@@ -79,10 +79,15 @@ func checkedJob(r *report.Report) string {
 		return "a job of any length"
 	case r.Job == nil: // a user's model may bound its job in a way of its own
 		return ""
-	case r.Job.Time == "0s":
+	}
+	return jobLength(r.Job)
+}
+
+func jobLength(job *report.Job) string {
+	if job.Time == "0s" {
 		return "a job of 0s"
 	}
-	return "a job of up to " + r.Job.Time
+	return "a job of up to " + job.Time
 }
 
 // faultSizes names the faults that have a size. Each is a bound, unless a counterexample has exactly that fault.

@@ -55,7 +55,7 @@ func ThresholdOf(all *report.Tolerances) *Threshold {
 	a := newThreshold(tolerancesClause(t), t.Limit, t.Request.Model)
 	a.Warnings = slices.Concat(a.Warnings, headlineWarnings(t.Request), nonEmpty(tolerancesExcept(t)))
 
-	lock := Part{Sentences: []string{lockText(t.Request)}}
+	lock := Part{Sentences: nonEmpty(lockText(t.Request), defaultJobOfFigures(t.Request))}
 	if t.Unsafe {
 		lock.Facts = lock.Facts.WithCommands("See how", Command(t.Request))
 	}

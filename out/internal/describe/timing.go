@@ -117,6 +117,27 @@ func jobTime(r *report.Report) string {
 	return ""
 }
 
+// DefaultJob says that a verdict rests on a job whose length the user did not give, or returns "".
+func DefaultJob(r *report.Report) string {
+	if r.Job == nil || onlyAvailability(r) {
+		return ""
+	}
+	failsWithAnyJob := r.Violation() != nil && (r.Job.Time == "0s" || missesRequirement(r))
+	holdsWithAnyJob := r.Work != nil && r.Work.Flag == r.Job.Flag && !r.Work.Undecided && r.Work.FirstUnsafe == ""
+	if r.Result.Verdict == checker.Incomplete || failsWithAnyJob || holdsWithAnyJob {
+		return ""
+	}
+	return defaultJobOfFigures(r)
+}
+
+// defaultJobOfFigures says that timed figures are for a job whose length the user did not give, or returns "".
+func defaultJobOfFigures(r *report.Report) string {
+	if r.Job == nil || !r.Job.IsDefault {
+		return ""
+	}
+	return "This is for " + jobLength(r.Job) + ", the default. Give yours with --job-time."
+}
+
 // workTimeText says how long the work may take under the faults of a SAFE result, or "".
 func workTimeText(r *report.Report) string {
 	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
@@ -140,6 +161,9 @@ func workTimeText(r *report.Report) string {
 // workLimit words the limit of the duration that bounds the steps of a job, which may be nil.
 func workLimit(l report.FaultLimit, job *report.Job) string {
 	work := cmp.Or(map[string]string{"work": "the work", "job-time": "the job", "shutdown": "stopping the work (--shutdown)"}[l.Flag], "the work (--"+l.Flag+")")
+	if job != nil && job.IsDefault && job.Flag == l.Flag { // [DefaultJob] names the flag for it
+		work = "the work"
+	}
 	if job != nil && job.Steps > 1 {
 		work = fmt.Sprintf("each of the job's %d steps", job.Steps)
 	}

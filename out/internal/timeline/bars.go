@@ -75,6 +75,7 @@ func Bars(r *report.Report, s *scene.Scene) []Bar {
 	}
 	f.addLeases()
 	f.addFaults()
+	f.addHarmlessJump()
 	f.addOthers()
 	all := []Bar{}
 	for _, row := range rowsOf(f.bars) {

@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/scene"
@@ -24,6 +25,20 @@ func (f *finder) addLeases() {
 			f.addRenewal(lane, t, renewed[i])
 		}
 	}
+}
+
+// addHarmlessJump shows how much of the first lease a clock jump could take. No run has a step for a
+// jump that ends no lease.
+func (f *finder) addHarmlessJump() {
+	jump, err := time.ParseDuration(f.report.HarmlessJump)
+	first := slices.IndexFunc(f.bars, func(b Bar) bool { return b.Kind == Lease })
+	if err != nil || first < 0 {
+		return
+	}
+	lease := f.bars[first]
+	due := nanos(lease.Due * float64(time.Second)).rounded()
+	b := Bar{Kind: Fault, Lane: lease.Lane, Track: "clock jump", From: noStep, To: noStep, start: max(lease.start, due-nanos(jump)), end: due}
+	f.add(b, "a jump cuts off at most the lease's last "+b.length().String(), "cuts off at most "+b.length().String())
 }
 
 // leasesOf returns the timers of a client's leases, one at a time. Several clients may each

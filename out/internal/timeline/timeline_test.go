@@ -277,3 +277,30 @@ func TestOwnTimeoutDoesNotEndAPause(t *testing.T) {
 		t.Errorf("the pauses are %+v, want one that ends with Resume", s.Pauses)
 	}
 }
+
+func TestJumpThatEndsNoLeaseHasABar(t *testing.T) {
+	target, err := verify.Library("redlock")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := target.Plan(verify.Request{ClockJump: "2s", Params: map[string]string{"ttl": "8s", "job-time": "3s", "nodes": "3"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := p.Check(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	example, err := p.Example(t.Context(), r)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var got []string
+	for _, b := range Bars(r, scene.New(r, example)) {
+		got = append(got, fmt.Sprintf("%s %v..%v", b.Track, b.Start, b.End))
+	}
+	if diff := cmp.Diff([]string{"lease 0..3", "clock jump 6..8", "job 0..3"}, got); diff != "" {
+		t.Errorf("-want +got:\n%s", diff)
+	}
+}

@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -17,9 +18,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// Example returns a run that illustrates a SAFE result, or nil: a race that the lock survives,
-// or else the result of fallback, or else a run to a cover. The covers are about stale writes, so
-// a request for other properties gets a handover instead.
+// Example returns a run that illustrates a SAFE result, or nil. That of a timed check shows one of
+// its faults, if any run has one.
 func Example(ctx context.Context, check subject.Check, r *report.Report, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
 	if r.Result.Verdict != checker.Safe {
 		return nil, nil
@@ -29,6 +29,25 @@ func Example(ctx context.Context, check subject.Check, r *report.Report, fallbac
 		return nil, err
 	}
 
+	effort := subject.Effort{States: max(2*r.Result.States, sideStates), Quick: true}
+	example, err := usualExample(ctx, check, r, effort, fallback)
+	if err != nil {
+		return nil, err
+	}
+	goals := missingGoals(check, r, example)
+	if goals == nil {
+		return example, nil
+	}
+	if scheduled := fallback(); scheduled != nil {
+		return scheduled, nil
+	}
+	withFault, err := runToGoal(ctx, check, goals, effort)
+	return cmp.Or(withFault, example), err
+}
+
+// usualExample returns a race that the lock survives, or else the result of fallback, or else a run to a
+// cover. The covers are about stale writes, so a request for other properties gets a handover instead.
+func usualExample(ctx context.Context, check subject.Check, r *report.Report, effort subject.Effort, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
 	asked := check.Request.Properties
 	ignoresData := len(asked) > 0 && !slices.ContainsFunc(check.Properties, words.LosesData)
 	aboutQueue := slices.Contains(check.Properties, "no-herd") || slices.Contains(check.Properties, "fifo")
@@ -38,7 +57,6 @@ func Example(ctx context.Context, check subject.Check, r *report.Report, fallbac
 		}
 	}
 
-	effort := subject.Effort{States: max(2*r.Result.States, sideStates), Quick: true}
 	for _, change := range weakenings(check) {
 		// Any error but a bug only means that the change does not fit the other parameters.
 		example, err := survivedRace(ctx, check, r.Config.Fencing, change, effort)

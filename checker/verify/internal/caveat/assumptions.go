@@ -52,7 +52,7 @@ func (c check) restricted() report.Qualifier {
 
 // assumptions returns what a SAFE verdict takes for granted, in the order in which it is shown.
 func (c check) assumptions() report.CaveatList {
-	all := slices.Concat(c.defaultDurations(), c.jobTimeScope(), c.mainAssumption(), c.declaredCaveats())
+	all := slices.Concat(c.defaultDurations(), c.jobTimeScope(), c.withWorkAssumption(c.mainAssumption()), c.declaredCaveats())
 
 	// An entry that is fenced only by a flag has no precondition about that in the catalogue.
 	fencedByFlag := c.Fenced(c.Settings.Params) && c.guard() != c.DefaultOf(c.FlagOf("guard"))
@@ -129,8 +129,7 @@ func (c check) hasShortDurations(caveat specs.Caveat) bool {
 	return true
 }
 
-// mainAssumption returns the entry's main assumption, unless the check drops it. One that neither
-// a flag nor durations can drop is a precondition.
+// mainAssumption returns the entry's main assumption, unless the check drops it.
 func (c check) mainAssumption() report.CaveatList {
 	// A product's assumption may no longer fit once its parameters change, but the model's does.
 	assumes := c.Entry.Assumes
@@ -147,11 +146,23 @@ func (c check) mainAssumption() report.CaveatList {
 		return report.CaveatList{report.Assumption(report.CaveatAssumed, instead, "")}
 	}
 
+	caveat := caveatOf(assumes)
+	if c.modifiesProduct() && c.Offers(holdFlag, holdOverruns) {
+		caveat.About = report.AboutWorkInLease
+	}
+	return report.CaveatList{caveat}
+}
+
+// caveatOf words an entry's assumption. One that neither a flag nor durations can drop is a precondition.
+func caveatOf(assumes specs.Assumption) report.Caveat {
 	noun, topic := "this assumption", report.Topic(0)
-	if assumes.IsRestriction {
+	switch {
+	case assumes.IsRestriction:
 		noun, topic = "the restriction", report.AboutRestriction
-	} else if assumes.NamesToken {
+	case assumes.NamesToken:
 		topic = report.AboutToken
+	case boundsWork(assumes):
+		topic = report.AboutWorkInLease
 	}
 	caveat := report.Assumption(report.CaveatPrecondition, assumes.That, "")
 	if len(assumes.Unless) > 0 {
@@ -161,7 +172,7 @@ func (c check) mainAssumption() report.CaveatList {
 		caveat.Kind = report.CaveatAssumed
 	}
 	caveat.About = topic
-	return report.CaveatList{caveat}
+	return caveat
 }
 
 // modifiesProduct reports whether the check changes one of a product's parameters that can affect it.

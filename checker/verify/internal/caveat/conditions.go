@@ -82,12 +82,16 @@ func (c check) markedConditions() (all []report.Condition) {
 		return all
 	}
 
-	clauses := c.Model.Head.Assumes
-	if !c.Request.Timed {
-		clauses = slices.Concat(clauses, c.Model.Head.Untimed)
-	}
-	for _, clause := range clauses {
+	for _, clause := range c.Model.Head.Assumes {
 		all = append(all, report.Assumed(clause, ""))
+	}
+	if c.Request.Timed {
+		return all
+	}
+	for _, clause := range c.Model.Head.Untimed {
+		condition := report.Assumed(clause, "")
+		condition.BoundsWork = true
+		all = append(all, condition)
 	}
 	return all
 }

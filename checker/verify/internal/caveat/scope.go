@@ -60,6 +60,7 @@ func job(p *subject.Config) *report.Job {
 
 	work, _ := p.Duration("work")
 	j := &report.Job{Time: work.Text, Steps: 1, Flag: work.Flag, Step: work.Text}
+	j.IsDefault = p.Catalogued() && !p.Given(work.Flag)
 	steps := subject.JobSteps(p.Model)
 	if steps > 1 && work.Flag != request.JobTimeFlag { // the flag bounds each step
 		j.Time = murphi.TimeSpan.Text(total)

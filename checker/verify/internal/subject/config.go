@@ -46,10 +46,24 @@ type Config struct {
 	Implied bool
 	// HarmlessJump says that the clock jump of a SAFE has no effect only because it is too small.
 	HarmlessJump bool
+	// Overrun is what work that outlasts the lease does to the properties that hold in the check's result.
+	Overrun Overrun
+	// ForAnyClients says that the check's caveats also stand for a proof for any number of clients.
+	ForAnyClients bool
 
 	Progress func(s checker.Progress, task string) // may be nil
 	Cache    *sync.Map                             // the probe's, shared by all checks of the model
 }
+
+// An Overrun is the effect of work that outlasts the lease.
+type Overrun int
+
+// The effects.
+const (
+	OverrunUnknown Overrun = iota
+	OverrunHarmless
+	OverrunBreaks
+)
 
 // SingleFault is the fault of --pause, --delay or --clock-jump: one such fault of at most Length.
 type SingleFault struct{ Kind, Length string }

@@ -196,3 +196,16 @@ func TestNoVersionCheckIfAFailoverHitsTheData(t *testing.T) {
 		advicetest.Equal(t, faults, strings.Contains(fmt.Sprint(r.Remedies), "--guard compare-version"), want)
 	}
 }
+
+func TestFixOfAQueueNamesItsToken(t *testing.T) {
+	for lock, token := range map[string]string{"zkqueue": "czxid", "etcd": "create revision"} {
+		p := advicetest.Plan(advicetest.Product(lock, "pause"), "faults=pause")
+		r := advicetest.Must(p.Check(t.Context()))
+		if err := p.Complete(t.Context(), r, verify.Details{Repairs: true, Brief: true}); err != nil {
+			t.Fatal(err)
+		}
+		if got := r.Exposure.Fix.Token; !strings.Contains(got, token) {
+			t.Errorf("%s: got %q", lock, got)
+		}
+	}
+}

@@ -1,0 +1,117 @@
+package advice
+
+import (
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/model/murphi/syntax"
+)
+
+// This observer remembers who has held the lock, and whether a fault has struck. It adds no rule, so a
+// run of the observed model is also one of the original. Its variables are undefined until they are true.
+const (
+	faultVariables = `
+var
+  example_held: array [%[1]s] of boolean; -- the client believed before the last step, or earlier
+  example_struck: boolean;
+  example_struck_later: boolean;          -- after some client's grant
+function example_any_held(): boolean;
+begin return exists c: %[1]s do !isundefined(example_held[c]) end; end;
+function example_handed_over(): boolean;
+begin return example_any_held() & exists c: %[1]s do believes(c) & isundefined(example_held[c]) end; end;
+procedure example_step();
+begin for c: %[1]s do if believes(c) then example_held[c] := true; end; end; end;
+procedure example_fault();
+begin
+  example_step();
+  example_struck := true;
+  if example_any_held() then example_struck_later := true; end;
+end;`
+
+	faultInvariants = `
+invariant "example-fault-and-handover" isundefined(example_struck_later) | !example_handed_over();
+invariant "example-fault" isundefined(example_struck);
+invariant "example-handover" !example_handed_over();`
+)
+
+// A goal is a kind of run: one that violates an invariant of the observer.
+type goal struct{ invariant, name string }
+
+// missingGoals returns the runs that would illustrate a timed check better than example, the best first.
+// example may be nil.
+func missingGoals(check subject.Check, r *report.Report, example *checker.PropertyResult) []goal {
+	isFault := func(step checker.Step) bool { return step.Fault != "" }
+	if !check.Request.Timed || example != nil && slices.ContainsFunc(example.Trace.Steps, isFault) {
+		return nil
+	}
+	if slices.ContainsFunc(check.Model.FaultKinds(), probe.Of(check.Model, r.Result).Fired) {
+		return []goal{
+			{"example-fault-and-handover", "after the fault, the next client acquires the lock"},
+			{"example-fault", "the fault does no harm"},
+		}
+	}
+
+	// A model takes the step of a clock jump only if that ends a lease. The timeline shows a smaller one.
+	if r.HarmlessJump != "" && (example == nil || !hasRivals(example.Trace)) {
+		return []goal{{"example-handover", "the holder releases or renews before a clock jump of " + r.HarmlessJump + " could end its lease"}}
+	}
+	return nil
+}
+
+// runToGoal returns a shortest timed run to the first of the goals that it can reach, or nil.
+func runToGoal(ctx context.Context, check subject.Check, goals []goal, effort subject.Effort) (*checker.PropertyResult, error) {
+	believes := subject.Believes(check.Model)
+	if believes == nil {
+		return nil, nil
+	}
+	extend := func(m *syntax.Model) error {
+		addFaultObserver(m, believes.Params[0].Type.String())
+		return nil
+	}
+
+	for _, goal := range goals {
+		observed, err := check.With(subject.Change{Task: "an example", Properties: []string{goal.invariant}, Extend: extend, Advisory: true})
+		if err != nil { // the model has one of the observer's names
+			return nil, nil
+		}
+		res, err := observed.Search(ctx, effort)
+		if err != nil {
+			return nil, probe.Bug(err)
+		}
+		found := (&report.Report{Result: res}).Violation()
+		if found == nil || found.Name != goal.invariant {
+			continue
+		}
+
+		run, err := found.Trace.Replay(check.Model, check.Ranks)
+		if err != nil {
+			return nil, err
+		}
+		times := run.SlowTimes(check.Settings.Delay)
+		if times == nil {
+			times = found.Trace.Times
+		}
+		trace := checker.NewRunJudge(check.Properties, check.TraceOptions()).Tell(run, times)
+		return &checker.PropertyResult{Name: goal.name, Kind: report.Example, Depth: len(trace.Steps), Trace: trace}, nil
+	}
+	return nil, nil
+}
+
+// addFaultObserver adds the observer to an unchecked model. client names its type of clients.
+func addFaultObserver(m *syntax.Model, client string) {
+	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+		switch {
+		case r.Kind != syntax.SimpleRule:
+		case r.Ann.Fault != nil:
+			r.Body = slices.Insert(r.Body, 0, subject.Call("example_fault"))
+		default:
+			r.Body = slices.Insert(r.Body, 0, subject.Call("example_step"))
+		}
+	})
+	declarations, rules := subject.SplitRules(m)
+	m.Items = slices.Concat(declarations, subject.ParseObserver(faultVariables, client).Items, rules, subject.ParseObserver(faultInvariants, client).Items)
+}
