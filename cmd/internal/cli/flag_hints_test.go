@@ -49,9 +49,11 @@ rule "Flood" --! fault flood
 		"check OWN --janitor":             "related flags: --cleanup",
 
 		// The name fixes the guard, the model has none, or too many descriptions have the word.
-		"check ttl-fencing --cas": "--help`, or add it to a copy: `lockcheck init --model mine.murphi --from ttl-fencing`",
-		"check OWN --cas":         "--help`",
-		"check redis --whether":   "--from redis`",
+		"check ttl-fencing --cas":   "--help`, or add it to a copy: `lockcheck init --model mine.murphi --from ttl-fencing`",
+		"check redis --junit r.xml": "check redis --help`",
+		"check redis --verbose":     "check redis --help`",
+		"check OWN --cas":           "--help`",
+		"check redis --whether":     "--from redis`",
 
 		// The library's model lacks the feature.
 		"check redlock --quorum 3":    "`lockcheck init --model mine.murphi --from redlock`",

@@ -129,14 +129,30 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 	case cmd.Annotations[paramOf] == wholeTable:
 		return "see `lockcheck show NAME`"
 	case hasParams:
-		return "see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`" + a.ownModelHint()
+		return "see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`" + a.ownModelHint(name)
 	}
 	return ""
 }
 
+// toolWords make up the flags that say how a program runs or what it prints, such as --log-level.
+var toolWords = []string{
+	"verbose", "verbosity", "debug", "log", "silent", "progress", "output", "out", "print", "show", "pretty", "summary",
+	"details", "report", "format", "trace", "version", "dry", "threads", "parallel", "xml", "yaml", "tap",
+	"color", "run", "level", "file", "no",
+}
+
+// isAboutTheTool reports whether a flag cannot be a setting of a lock, because it is about the program's output or run.
+func isAboutTheTool(name string) bool {
+	outputFormats := slices.Concat(namesOf(formats), namesOf(selectionFormats), graphFormats)
+	isOtherWord := func(word string) bool {
+		return !slices.Contains(toolWords, word) && !slices.Contains(outputFormats, word)
+	}
+	return !slices.ContainsFunc(strings.Split(formatNamed(name), "-"), isOtherWord)
+}
+
 // ownModelHint says how to model what a lock of the library has no parameter for. It is "" for a user's model.
-func (a *app) ownModelHint() string {
-	if a.target == nil || a.target.Entry == nil {
+func (a *app) ownModelHint(flag string) string {
+	if a.target == nil || a.target.Entry == nil || isAboutTheTool(flag) {
 		return ""
 	}
 	return ", or add it to a copy: `lockcheck init --model mine.murphi --from " + a.target.Entry.Name + "`"
