@@ -69,9 +69,6 @@ func ErrorAnnotation(w io.Writer, at report.Place, message string) error {
 
 // MatrixText writes a matrix for a terminal.
 func MatrixText(w io.Writer, m *report.Matrix, opt TextOptions) error {
-	if err := text.TableGate(w, m, opt); err != nil {
-		return err
-	}
 	return text.Matrix(w, m, opt)
 }
 

@@ -18,6 +18,8 @@ type Gate struct {
 	Expect string   // a verdict, [NoDataLoss], or empty
 	Notes  []string // the failures, for formats that have no other place for them
 	Hint   string   // what to do about the undecided cells, in sentences, or empty
+	// FailsAfterUpdate says that the gate would not pass even if its baseline had today's cells.
+	FailsAfterUpdate bool
 }
 
 // Passes reports whether every cell is decided and as expected.

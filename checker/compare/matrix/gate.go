@@ -53,6 +53,7 @@ func (t *Table) gate(comparison *report.Comparison) {
 		failures = append(failures, note)
 	}
 
+	failsAfterUpdate := t.req.Stored != nil && !t.passesAfterUpdate(comparison)
 	if t.req.Stored != nil {
 		t.req.Stored.CompareTable(&t.Matrix, comparison)
 	}
@@ -66,10 +67,21 @@ func (t *Table) gate(comparison *report.Comparison) {
 	t.Failed = failures != nil
 	gated := t.req.Expect != "" || t.req.Stored != nil
 	if t.Failed || gated {
-		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures, Hint: t.gatingTheRest()}
+		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures, Hint: t.gatingTheRest(), FailsAfterUpdate: failsAfterUpdate}
 	} else if hint := t.gatingTheRest(); t.req.Baseline && hint != "" { // it cannot be stored
 		t.Notes = append(t.Notes, hint)
 	}
+}
+
+// passesAfterUpdate reports whether the cells can be stored, and would then pass. They must not yet have
+// been compared with the old baseline.
+func (t *Table) passesAfterUpdate(comparison *report.Comparison) bool {
+	tally := comparison.Tally()
+	if tally.Differ > 0 || tally.Open > 0 || t.RequireCells() != nil {
+		return false
+	}
+	_, err := report.BaselineOfTable(&t.Matrix, comparison)
+	return err == nil
 }
 
 // failureNotes says why a cell does not pass, unless its verdict in the table shows that.

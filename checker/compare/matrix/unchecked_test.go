@@ -66,3 +66,31 @@ func TestGateWithoutACellOfAUsersModelDoesNotPass(t *testing.T) {
 		}
 	}
 }
+
+func TestGateKnowsWhetherAnUpdateWouldMakeItPass(t *testing.T) {
+	run := func(req Request) (*Table, *report.Comparison) {
+		table := layOut(t, req)
+		b := batch.New(&table.Suite, batch.Options{})
+		if err := table.Run(t.Context(), b, func(int) {}); err != nil {
+			t.Fatal(err)
+		}
+		return table, b.Comparison
+	}
+	old, checks := run(Request{Protocols: []string{"ttl"}, Request: verify.Request{Faults: "crash"}, Baseline: true})
+	stored, err := report.BaselineOfTable(&old.Matrix, checks)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, c := range []struct {
+		expect string
+		limit  int64
+		fails  bool
+	}{{"", 0, false}, {"unsafe", 0, false}, {report.NoDataLoss, 0, true}, {"", 5, true}} {
+		req := Request{Protocols: []string{"ttl"}, Request: verify.Request{Faults: "pause"}, Baseline: true, Stored: stored, Expect: c.expect}
+		req.MaxStates = c.limit
+		if table, _ := run(req); table.Gate.Passes() || table.Gate.FailsAfterUpdate != c.fails {
+			t.Errorf("%+v: got %+v", c, table.Gate)
+		}
+	}
+}

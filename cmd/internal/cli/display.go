@@ -34,8 +34,12 @@ func (s *appearance) asksForLong() bool { return s.briefFlag != nil && s.briefFl
 
 // textOptions resolves the flags for output to stdout or to a file.
 func (a *app) textOptions(s *appearance, stdout, full bool) out.TextOptions {
-	byDefault := s.briefFlag != nil && !s.briefFlag.Changed && stdout && a.env.OutTerminal
-	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Lanes: s.asksForLong(), Full: full, JSONVersion: int(a.jsonVersion)}
+	inTerminal := stdout && a.env.OutTerminal
+	byDefault := s.briefFlag != nil && !s.briefFlag.Changed && inTerminal
+	return out.TextOptions{
+		Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Lanes: s.asksForLong(), Full: full,
+		VerdictLast: inTerminal, JSONVersion: int(a.jsonVersion),
+	}
 }
 
 const outputUsage = "write to `FILE` instead of stdout, in --format or else by its extension"

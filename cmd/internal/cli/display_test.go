@@ -19,7 +19,8 @@ func onTerminal(t *testing.T, command string) string {
 	var stdout, stderr bytes.Buffer
 	env := clitest.Env(&stdout, &stderr)
 	env.OutTerminal = true
-	if exit := cli.Main(strings.Fields(command+" --color never"), env); exit == cli.ExitUsage || exit == cli.ExitInternal {
+	env.Getenv = func(name string) string { return map[string]string{"NO_COLOR": "1"}[name] }
+	if exit := cli.Main(strings.Fields(command), env); exit == cli.ExitUsage || exit == cli.ExitInternal {
 		t.Fatalf("%s: exit status %d: %s", command, exit, &stderr)
 	}
 	return stdout.String()

@@ -101,8 +101,18 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	for _, warning := range g.Warnings() {
 		a.warn(warning)
 	}
+
+	// A terminal shows the end of an output, so there the job comes first, and what to do last.
+	job := scaffold.SuiteJob(g.File)
+	opening, closing := "", job.Text()
 	if to != nil {
-		fmt.Fprintf(messages, "Wrote %s. Run it with: lockcheck compare %s\n", phrase.Quote(file), phrase.Shell(file))
+		opening = fmt.Sprintf("Wrote %s. Run it with: lockcheck compare %s\n", phrase.Quote(file), phrase.Shell(file))
+	}
+	if to != nil && a.env.OutTerminal {
+		opening, closing = job.TerminalText(), "\nAdd the CI job at the top.\n"+opening
+	}
+	if _, err := io.WriteString(messages, out.Harmless(opening)); err != nil {
+		return err
 	}
 	if g.Jobs != nil {
 		fmt.Fprintln(messages, scaffold.JobsRemark)
@@ -111,7 +121,7 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 		return err
 	}
 	watched := "\n" + scaffold.Watched([]string{name}, g.Request.ConfigFiles) + "\n"
-	_, err = io.WriteString(messages, out.Harmless(watched+scaffold.ReviewPins(g.File, pins)+scaffold.SuiteJob(g.File).Text()))
+	_, err = io.WriteString(messages, out.Harmless(watched+scaffold.ReviewPins(g.File, pins)+closing))
 	return err
 }
 

@@ -83,24 +83,73 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 			job = job.With("--expect", report.NoDataLoss)
 		}
 	}
-	if err := a.runCompare(cmd, compare, names); err != nil {
+	withheld, err := a.withholdFromTerminal(func() error { return a.runCompare(cmd, compare, names) })
+	if err != nil {
+		_, _ = io.WriteString(a.env.Out, withheld) // it may show the cause
 		return err
 	}
 
-	text := fmt.Sprintf("\nWrote %s; commit it.\nThe gate accepts the cells above, and fails when one changes.", phrase.Quote(file))
-	if a.exit != ExitOK {
-		text = fmt.Sprintf("\nWrote %s, but the gate fails today.", phrase.Quote(file))
-		a.exit = ExitOK // init itself has succeeded
-	}
-	text += " Run it with:\nlockcheck " + job.Command() + "\n"
-	text += "\n" + scaffold.Watched(names, o.ConfigFiles) + "\n"
+	gate := newTableGate{file: file, job: job, fails: a.exit != ExitOK}
+	gate.watched = scaffold.Watched(names, o.ConfigFiles) + "\n"
 	if compare.table != nil {
-		text += scaffold.SearchedClients(compare.table)
+		gate.clients = scaffold.SearchedClients(compare.table)
 	}
 	if compare.matrix.Expect == "" && compare.table != nil {
-		text += scaffold.AcceptedDataLoss(compare.table)
+		gate.warnings = scaffold.AcceptedDataLoss(compare.table)
 	}
-	_, err = io.WriteString(a.env.Out, out.Harmless(text+job.Text()))
+	a.exit = ExitOK // init itself has succeeded
+
+	if a.env.OutTerminal {
+		return gate.printForTerminal(a.env.Out, withheld)
+	}
+	return gate.printAfterTable(a.env.Out)
+}
+
+// withholdFromTerminal returns what run prints if stdout is a terminal, so that other text can go first.
+// Otherwise run prints as usual.
+func (a *app) withholdFromTerminal(run func() error) (string, error) {
+	if !a.env.OutTerminal {
+		return "", run()
+	}
+	var withheld strings.Builder
+	terminal := a.env.Out
+	a.env.Out = &withheld
+	defer func() { a.env.Out = terminal }()
+	err := run()
+	return withheld.String(), err
+}
+
+// A newTableGate is what init says about the gate that it has written.
+type newTableGate struct {
+	file  string
+	job   scaffold.Job
+	fails bool
+
+	// Each is empty, or has whole lines.
+	watched, clients, warnings string
+}
+
+// written says what became of the file, and what the gate does with it.
+func (g newTableGate) written(cells string) string {
+	if g.fails {
+		return fmt.Sprintf("\nWrote %s, but the gate fails today.", phrase.Quote(g.file))
+	}
+	return fmt.Sprintf("\nWrote %s; commit it.\nThe gate accepts %s, and fails when one changes.", phrase.Quote(g.file), cells)
+}
+
+// printAfterTable completes the output of compare.
+func (g newTableGate) printAfterTable(w io.Writer) error {
+	text := g.written("the cells above") + " Run it with:\nlockcheck " + g.job.Command() + "\n"
+	_, err := io.WriteString(w, out.Harmless(text+"\n"+g.watched+g.clients+g.warnings+g.job.Text()))
+	return err
+}
+
+// printForTerminal prints the job first, so that the last screen has the verdict and what to do.
+func (g newTableGate) printForTerminal(w io.Writer, result string) error {
+	opening := g.job.TerminalText() + "\n" + g.clients
+	closing := g.warnings + g.written("today's cells") + "\n" + g.watched +
+		"Add the CI job at the top. To run the gate, and see the whole table:\nlockcheck " + g.job.Command() + "\n"
+	_, err := io.WriteString(w, out.Harmless(opening)+"\n"+result+out.Harmless(closing))
 	return err
 }
 

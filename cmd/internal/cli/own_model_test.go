@@ -2,7 +2,6 @@ package cli_test
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -21,8 +20,11 @@ rule "Fail"  --! fault pause
 
 func TestGateWithoutACellOfTheModelIsRefused(t *testing.T) {
 	const why = "it has no durations"
-	locks := clitest.WriteModel(t, untimedModel) + ",redis"
-	baseline := filepath.Join(t.TempDir(), "baseline.json")
+	const locks, baseline = "mine.murphi,redis", "baseline.json"
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("mine.murphi", []byte(untimedModel), 0o644); err != nil {
+		t.Fatal(err)
+	}
 
 	got := clitest.Run(t, "init", locks, baseline, "--pause", "5s")
 	if _, err := os.Stat(baseline); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, why) || err == nil {

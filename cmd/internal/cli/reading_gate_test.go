@@ -57,11 +57,11 @@ func TestGateWatchesAJobThatReads(t *testing.T) {
 	}
 
 	expecting := clitest.Run(t, "compare", model, "zkqueue", "--fencing", "--faults", "pause", "--expect", "no-data-loss")
-	top, _, _ := strings.Cut(expecting.Out, "what happens")
+	top, _, _ := strings.Cut(expecting.Out, "\n\n")
 	if expecting.Exit != cli.ExitOK || strings.Contains(top, "zkqueue") {
 		t.Errorf("want a pass that is about %s, got exit %d:\n%s", model, expecting.Exit, expecting.Out)
 	}
-	requireTexts(t, "the first lines", top, "PASSED", "can lose an update, even with --reads fenced")
+	requireTexts(t, "the first lines", top, "PASSED", "for a job that only writes", "can lose an update, even with --reads fenced")
 	for _, flags := range []string{"junit", "github", "sarif", "json --json-version 2"} {
 		got := clitest.Run(t, strings.Fields("compare "+model+" --fencing --faults pause --expect no-data-loss --format "+flags)...)
 		requireTexts(t, flags, got.Out, "can lose an update, even with --reads fenced")

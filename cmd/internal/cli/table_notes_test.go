@@ -62,8 +62,8 @@ func htmlCell(table, fault string, _ []string, column int) string {
 }
 
 var (
-	textNumbers  = regexp.MustCompile(` ([\d,]+)$`)
-	textNote     = regexp.MustCompile(`(?m)^(?:\d  |\d\d )(.*(?:\n   \S.*)*)`)
+	textNumbers  = regexp.MustCompile(`\^([\d,]+)$`)
+	textNote     = regexp.MustCompile(`(?m)^\^\d+ +(.*(?:\n    \S.*)*)`)
 	superscript  = regexp.MustCompile(`<sup>([\d,]+)</sup>`)
 	terminalForm = tableLayout{[]string{"--brief"}, textCell, textNumbers, textNote}
 	tableLayouts = []tableLayout{

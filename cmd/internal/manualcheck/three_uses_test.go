@@ -49,7 +49,7 @@ func TestCompareHasEveryCellOfTheCoreLocks(t *testing.T) {
 			return strings.HasPrefix(line, label) || strings.Contains(line, "("+label+")")
 		})
 		column := strings.Index(lines[0]+" ", " "+c.protocol+" ")
-		if row < 0 || column < 0 || !strings.HasPrefix(lines[row][column:]+" ", " "+c.verdict+" ") {
+		if row < 0 || column < 0 || !strings.HasPrefix(strings.ReplaceAll(lines[row][column:], "^", " ")+" ", " "+c.verdict+" ") {
 			t.Errorf("%s under %s: want %s in\n%s", c.protocol, c.fault, c.verdict, table)
 		}
 	}

@@ -117,8 +117,13 @@ func (j Job) Command() string {
 }
 
 // Text returns the job for the CI service that the repository uses, or else for both.
-func (j Job) Text() string {
-	onGitHub := j.root.Has(".github/workflows")
+func (j Job) Text() string { return j.textFor(j.root.Has(".github/workflows")) }
+
+// TerminalText is [Job.Text] for the top of a terminal's output. A screen has little room, so any folder
+// .github counts as a use of GitHub.
+func (j Job) TerminalText() string { return strings.TrimPrefix(j.textFor(j.root.Has(".github")), "\n") }
+
+func (j Job) textFor(onGitHub bool) string {
 	onGitLab := j.root.Has(".gitlab-ci.yml")
 	switch {
 	case onGitHub && !onGitLab:

@@ -28,12 +28,14 @@ var fixedTerms = []Term{
 
 // legend explains each word in the table once: the harms, the worst first, and then the others.
 func (t *Table) legend() (terms []Term) {
-	var severe, lesser []Term
+	var severe, lesser, readingUnchecked []Term
 	used := map[string]bool{}
 	for _, gridRow := range t.Grid.Rows {
 		for column, c := range gridRow.Cells {
 			row := &t.matrix.Rows[column]
 			switch {
+			case c == nil && gridRow.Heading == report.ReadingWork:
+				readingUnchecked = []Term{{notChecked, "only a Murphi model of your own is checked with a job that reads"}}
 			case c == nil || c.Verdict != words.Unsafe:
 				used[t.Word(gridRow, c)] = true
 			case Lesser(c) || HarmOpen(c):
@@ -43,7 +45,8 @@ func (t *Table) legend() (terms []Term) {
 			}
 		}
 	}
-	terms = slices.Concat(joinMeanings(severe), joinMeanings(lesser), filter(fixedTerms, func(term Term) bool { return used[term.Word] }))
+	others := append(filter(fixedTerms, func(term Term) bool { return used[term.Word] }), readingUnchecked...)
+	terms = slices.Concat(joinMeanings(severe), joinMeanings(lesser), joinMeanings(others))
 	for i := range terms {
 		terms[i].Meaning = prose.OneLine(terms[i].Meaning)
 	}

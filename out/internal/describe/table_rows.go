@@ -80,9 +80,17 @@ func (r GridRow) Meaning() string {
 	return faultMeaning(r.Heading)
 }
 
+// Noted returns a text with the numbers of its notes, which may be "". After a space, they would read as a count.
+func Noted(text, numbers string) string {
+	if numbers == "" {
+		return text
+	}
+	return text + "^" + numbers
+}
+
 // Label says what happens in a row and what --faults calls it, before the number of any note: "nothing fails
 // (none)". It is shorter than [GridRow.Meaning], because a table of five locks leaves it only 26 columns.
-func (r GridRow) Label() string { return strings.TrimSpace(r.label() + " " + r.Note) }
+func (r GridRow) Label() string { return Noted(r.label(), r.Note) }
 
 func (r GridRow) label() string {
 	switch r.Heading {

@@ -54,7 +54,7 @@ func TestRowStatesTheFlagsThatItAdds(t *testing.T) {
 
 	label := table.Grid.Rows[len(table.Grid.Rows)-1].Label()
 	want := []string{"with --faults all; with --reads fenced for a; without --property"}
-	if label != "job reads (--workload rmw) 1" || !slices.Equal(table.Notes, want) {
+	if label != "job reads (--workload rmw)^1" || !slices.Equal(table.Notes, want) {
 		t.Errorf("the row %q has the notes %q", label, table.Notes)
 	}
 }
@@ -82,4 +82,44 @@ func TestJobOfZeroSecondsOutranksNothing(t *testing.T) {
 	if !strings.Contains(got, "a is SAFE with the default job of 0s, but not with a long one. Add --job-time") {
 		t.Errorf("got %s", got)
 	}
+}
+
+func TestAssumptionsExceptTheRowsForOtherJobs(t *testing.T) {
+	inLease := report.Assumed("the work fits", "")
+	inLease.BoundsWork = true
+	a, b := lock("a", "sss"), lock("b", "sss")
+	for _, faults := range []string{"pause", "crash", "all"} {
+		a = withReport(a, faults, &report.Report{OtherConditions: []report.Condition{inLease}})
+	}
+	a.Workload, a.Writes = "write", "1"
+	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{a, b}}
+	wantLines(t, TableOf(m).Facts[:1], "Assumes: the job is one write for a", "Assumes: a: the work fits")
+
+	m.Rows[0].SlowWork = &report.MatrixCell{Verdict: "safe"}
+	m.Rows[0].ReadingWork = &report.MatrixCell{Verdict: "safe"}
+	table := TableOf(m)
+	wantLines(t, table.Facts[:1],
+		"Assumes: the job is one write for a, except in the row for a job that reads",
+		"Assumes: a: the work fits, except in the row for a job over the lease")
+	if why := table.Legend[len(table.Legend)-1]; why.Word != notChecked || !strings.Contains(why.Meaning, "model of your own") {
+		t.Errorf("the legend ends with %v", why)
+	}
+}
+
+func TestGateWithSomeFaultsNamesEveryLock(t *testing.T) {
+	own, library := lock("mine.murphi", "sss"), lock("b", "sss")
+	own.Backend, library.Backend = "", "Redis"
+	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{own, library}, Gate: &report.Gate{Comparison: &report.Comparison{}}}
+	if got := TableOf(m).Headline; got != "In these checks, mine.murphi and b are SAFE." {
+		t.Error(got)
+	}
+}
+
+func TestExcerptKeepsTheConditionsOfTheRowsThatItOmits(t *testing.T) {
+	row := withReport(lock("a", "ssr"), "pause", &report.Report{OtherConditions: []report.Condition{report.Assumed("the data is kept", "")}})
+	excerpt := ExcerptOf(&report.Matrix{Selected: true, Rows: []report.MatrixRow{row}})
+	if rows := excerpt.Grid.Rows; len(rows) != 1 || rows[0].Heading != "all" {
+		t.Errorf("the rows are %v", rows)
+	}
+	wantLines(t, excerpt.Facts[:1], "Assumes: a under pause: the data is kept")
 }

@@ -41,7 +41,7 @@ func libraryNotes(m *report.Matrix) (notes []string) {
 // verdictLimits returns the notes that keep a reader from taking an UNSAFE or a SAFE for more than it is.
 func verdictLimits(m *report.Matrix) (notes []string) {
 	if slices.ContainsFunc(m.Rows, breaksUnderUnboundedFault) {
-		notes = append(notes, "A pause or delay may last any time, so it can outlast a lease or session. To check yours, run a second table with --pause or --delay.")
+		notes = append(notes, "A pause or delay may last any time, so it can outlast a lease or session. To check yours, run a second table with --job-time, and --pause or --delay.")
 	}
 	isFenced := func(row report.MatrixRow) bool { return row.Fenced }
 	if slices.ContainsFunc(m.Rows, isFenced) && len(m.Properties) == 0 {

@@ -2,6 +2,7 @@ package finding
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/checker"
@@ -37,6 +38,29 @@ func TestExpectationNamesItsSource(t *testing.T) {
 	} {
 		if got := expectation(&check, unexpected); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestUpdateIsRecommendedOnlyIfItWouldPass(t *testing.T) {
+	changed := report.Compared{Differences: []report.Difference{{From: "baseline", Severity: report.Error}}}
+	for _, fails := range []bool{false, true} {
+		gate := &report.Gate{Comparison: &report.Comparison{Checks: []report.Compared{changed}, Baseline: "b.json"}, FailsAfterUpdate: fails}
+		notes := strings.Join(GateOf(&report.Matrix{Gate: gate}).Notes, " ")
+		if strings.Contains(notes, "--update-baseline") == fails {
+			t.Errorf("an update fails: %v, but got %q", fails, notes)
+		}
+	}
+}
+
+func TestPassNamesItsJobAboveARowThatLosesData(t *testing.T) {
+	for verdict, want := range map[string]bool{"unsafe": true, "safe": false} {
+		m := &report.Matrix{
+			Rows: []report.MatrixRow{{Protocol: "mine", ReadingWork: &report.MatrixCell{Verdict: verdict}}},
+			Gate: &report.Gate{Comparison: &report.Comparison{}, Expect: report.NoDataLoss},
+		}
+		if title := GateOf(m).Title; strings.Contains(title, "for a job that only writes") != want {
+			t.Errorf("above a row that is %s: %s", verdict, title)
 		}
 	}
 }

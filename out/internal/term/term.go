@@ -24,6 +24,10 @@ type TextOptions struct {
 	// AdviceFirst leaves all but the headline of a result that is written in two parts to the second,
 	// because the advice may add a finding above the steps.
 	AdviceFirst bool
+	// VerdictLast ends a table with its cells and verdict, because a terminal shows the end of an output.
+	VerdictLast bool
+	// OmitsSafeRows leaves out the rows of a table that are SAFE for every lock. Their conditions stay.
+	OmitsSafeRows bool
 }
 
 // Style is a kind of emphasis. It never carries meaning that the words do not.

@@ -62,16 +62,13 @@ func (p *printer) gateHeadline(suite *report.Comparison) {
 	}
 }
 
-// TableGate writes the outcome of a table's gate, if it has one: the cells that fail it, with the
+// tableGate writes the outcome of a table's gate, which may be nil: the cells that fail it, with the
 // counterexample of the first directly below that.
-func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
-	g := finding.GateOf(m)
+func (p *printer) tableGate(g *finding.Gate) {
 	if g == nil {
-		return nil
+		return
 	}
-	p := newPrinter(opt)
-	p.labelWidth = briefLabelWidth
-	p.wrap("", g.Title, styleOfVerdict(string(g.Level)))
+	p.gateTitle(g)
 	for i, f := range g.Failures {
 		p.wrap("- ", f.Cells()+": "+f.Reason, term.Plain)
 		if i == 0 && f.Example.Property != nil {
@@ -83,12 +80,10 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	}
 
 	p.paragraphs(g.Notes...)
-	if err := p.flush(w); err != nil {
-		return err
-	}
-	_, err := io.WriteString(w, "\n")
-	return err
+	p.trimBlank()
 }
+
+func (p *printer) gateTitle(g *finding.Gate) { p.wrap("", g.Title, styleOfVerdict(string(g.Level))) }
 
 // gateRun writes the counterexample of a cell that fails a gate, and the command that repeats it.
 func (p *printer) gateRun(example finding.Finding) {
@@ -113,6 +108,7 @@ func (p *printer) gateCheck(c *report.Compared) {
 			p.paragraphs(prose.Sentence(cmp.Or(reason, "the search ended before all properties were decided")))
 		}
 		p.headlineOf(c.Report)
+		p.paragraphs(describe.DefaultJob(c.Report))
 
 		// The report's own caveats follow all checks. The others come from the search for pins.
 		for _, caveat := range c.Caveats {
