@@ -3,6 +3,7 @@ package vm
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/model"
@@ -256,6 +257,19 @@ invariant %[1]s != 255;`, value))
 			if m.ExpandStream(slices.Concat(batch...), out, false, func([]uint8) {}); moved != want {
 				t.Fatalf("%s, lane %d: the states %x moved", name, lane, moved)
 			}
+		}
+	}
+}
+
+// The vector cannot fire a block of several instances, so each state would run the rule again.
+func TestVectorRunsALargeRuleset(t *testing.T) {
+	body := strings.Repeat("if x = 2 then y[c] := i; end;", 100)
+	m, states := startBatch(t, "ruleset c: client; i: 0..63 do rule x = i ==> begin "+body+" end; end;")
+	b := m.batch()
+	all := b.load(slices.Concat(states...))
+	for _, bl := range m.p.main.chains[ruleChain].blocks {
+		if b.run(&bl, all, nil); !b.aside.empty() {
+			t.Fatal("states are set aside")
 		}
 	}
 }
