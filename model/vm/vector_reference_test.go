@@ -54,3 +54,31 @@ func TestVectorLeavesFailuresToTheMachine(t *testing.T) {
 ruleset i: 0..1 do startstate begin x := i; end; end;
 rule begin while x = 1 do x := 1; end; end;`)
 }
+
+// Leaves of one type can have different codes, since a layout leaves out the values that never occur.
+func TestMoveBetweenLeavesKeepsTheValue(t *testing.T) {
+	from := field{mask: 3, bias: 1, shift: 2}
+	for _, tt := range []struct {
+		name     string
+		from, to field
+		code     uint64 // in from
+		want     uint64 // in to, which was 2
+		aside    bool
+	}{
+		{name: "the same codes", from: from, to: field{mask: 3, bias: 1}, code: 1, want: 1},
+		{name: "another bias", from: from, to: field{mask: 3, bias: -1}, code: 1, want: 3},
+		{name: "fewer bits", from: field{mask: 7, shift: 2}, to: field{mask: 3}, code: 5, aside: true},
+		{name: "no code for undefined", from: field{mask: 3, shift: 2, undef: true}, to: field{mask: 3}, aside: true},
+		{name: "erased", from: from, to: field{mask: 3, bias: 1, erased: true}, code: 1, want: 2},
+	} {
+		code := &bytecode{layout: &layout{leaves: make([]leaf, 2), fields: []field{tt.to, tt.from}}}
+		v, state := vector{code: code, work: make([][64]plane, 1), written: make([]uint64, 1)}, firstStates(1)
+		(&column{tt.code<<2 | 2}).transpose(&v.work[0])
+		v.move(0, 1, state)
+
+		got := v.work[0][1].a<<1 | v.work[0][0].a
+		if aside := !v.aside.empty(); aside != tt.aside || !aside && got != tt.want {
+			t.Errorf("%s: got the code %d, set aside: %t", tt.name, got, aside)
+		}
+	}
+}
