@@ -230,6 +230,17 @@ func TestTablesSortTheirLevels(t *testing.T) {
 	}
 }
 
+// With the default tuning, a level is sorted only roughly, and Add looks up some candidates itself.
+func TestTablesWithLargeLevels(t *testing.T) {
+	cfg := config(2, 0)
+	cfg.Tuning, cfg.Workers = nil, 8
+	s, want, rnd := store.New(cfg), newReference(2), rand.New(rand.NewPCG(1, 2))
+	for _, n := range []int{3000, 10, 6000} {
+		s = want.add(t, s, append(slices.Concat(want.levels...), distinct(rnd, 2, n)...))
+	}
+	want.mustEqual(t, s)
+}
+
 func TestWhenTablesBecomeRuns(t *testing.T) {
 	slow := []int{2000, 2000, 2000, 2000, 2000, 2500}
 	for _, c := range []struct {
@@ -238,8 +249,9 @@ func TestWhenTablesBecomeRuns(t *testing.T) {
 		levels        []int // their sizes
 		durable, want bool
 	}{
-		{name: "a quickly growing search", words: 2, levels: []int{1000, 3000}, want: true},
-		{name: "a slowly growing search", words: 2, levels: slices.Repeat(slow, 6)},
+		{name: "a quickly growing search", words: 3, levels: []int{1000, 3000}, want: true},
+		{name: "the same with two words", words: 2, levels: []int{1000, 3000}},
+		{name: "a slowly growing search", words: 3, levels: slices.Repeat(slow, 6)},
 		{name: "a run directory", words: 2, levels: slow, durable: true, want: true},
 		{name: "wide states", words: 5, levels: slow, want: true},
 	} {
@@ -275,6 +287,38 @@ func TestConversionKeepsTheUnexpandedRestOfALevel(t *testing.T) {
 		check(t, err)
 		if got := read(t, grown, 0, done); grown == s || !want.same(got, rest) {
 			t.Errorf("%v are left to expand, want %v in another store", got, rest)
+		}
+	}
+}
+
+// A sorted level is read in another order than its table has.
+func TestConversionInTheMiddleOfALevel(t *testing.T) {
+	for _, earlierLevels := range []int{0, 10} { // fewer than MaxRuns, and more
+		for _, sorted := range []int64{0, 4} {
+			cfg := config(2, 250)
+			cfg.Tuning.SortedLevel, cfg.Tuning.MaxRuns = sorted, 5
+			s, want, rnd := store.New(cfg), newReference(2), rand.New(rand.NewPCG(1, 2))
+			for range earlierLevels {
+				s = want.add(t, s, distinct(rnd, 2, 10))
+			}
+			s = want.add(t, s, distinct(rnd, 2, 100))
+			rest, next := read(t, s, earlierLevels, 7), distinct(rnd, 2, 200)
+
+			s.BeginLevel()
+			check(t, s.Add(0, next))
+			check(t, s.Flush(false, func(int, []uint64) {}))
+			grown, done, err := s.Grow(earlierLevels, 7)
+			check(t, err)
+			if grown == s || !want.same(read(t, grown, earlierLevels, done), rest) {
+				t.Fatalf("after %d levels, other states are left to expand, or in the same store", earlierLevels)
+			}
+
+			// Every state so far must be known as visited.
+			next = slices.Concat(next, slices.Concat(want.levels...), distinct(rnd, 2, 20))
+			check(t, grown.Add(0, next))
+			check(t, grown.Flush(true, func(int, []uint64) {}))
+			want.addLevel(next)
+			want.mustEqual(t, grown)
 		}
 	}
 }

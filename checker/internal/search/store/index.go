@@ -9,6 +9,11 @@ type Index struct {
 	slots []uint32 // linear probing; a state's number plus 1, or 0 if empty
 }
 
+const (
+	minSlots    = 64
+	fullEighths = 5 // an index grows when five eighths are taken
+)
+
 // NewIndex returns an empty index for states of w words.
 func NewIndex(w int) *Index { return &Index{w: w, slots: make([]uint32, minSlots)} }
 

@@ -31,7 +31,7 @@ func sortKeys[K key](keys, tmp []K) []K {
 			return sorted
 		}
 	}
-	sortMSD(keys, tmp, len(k)-1)
+	sortMSD(keys, tmp, len(k)-1, 1)
 	return slices.Compact(keys)
 }
 
@@ -94,8 +94,9 @@ func toOffsets(counts []uint32) {
 }
 
 // sortMSD is a most-significant-digit radix sort of keys that are equal above
-// the given word. It never looks at most digits of a wide key.
-func sortMSD[K key](keys, tmp []K, word int) {
+// the given word. It never looks at most digits of a wide key. Groups of up to loose
+// keys may stay unsorted, though each is in its place.
+func sortMSD[K key](keys, tmp []K, word int, loose uint32) {
 	if len(keys) <= insertionMax {
 		insertionSort(keys)
 		return
@@ -117,8 +118,8 @@ func sortMSD[K key](keys, tmp []K, word int) {
 	copy(keys, tmp)
 	from := uint32(0)
 	for _, to := range ends {
-		if to-from > 1 {
-			sortMSD(keys[from:to], tmp[from:to], word)
+		if to-from > loose {
+			sortMSD(keys[from:to], tmp[from:to], word, loose)
 		}
 		from = to
 	}

@@ -117,7 +117,7 @@ func (c *Config) options() options {
 	opt.blobs = newBlobs(c.Memory/3, nil, c.Spill)
 	if c.Run != nil {
 		opt.blobs.dir = c.Run.Directory
-		opt.EarlyShare = anyShare // only runs have checkpoints
+		opt.EarlyShare, opt.MaxDeep = anyShare, 0 // only runs have checkpoints
 	}
 	if c.Memory > 0 {
 		c.limitTables(&opt.Tuning)
@@ -138,6 +138,7 @@ func (c *Config) limitTables(t *Tuning) {
 		t.RoundChunks = int(min(int64(t.RoundChunks), max(chunks, int64(c.Workers))))
 	}
 
+	t.MaxDeep = min(t.MaxDeep, fitting)
 	t.MaxHashed = min(t.MaxHashed, fitting)
 	t.MinHashed = min(t.MinHashed, t.MaxHashed)
 }
