@@ -68,7 +68,7 @@ func TestTableHoldsTheKeyZero(t *testing.T) {
 }
 
 // These keys have one tag and the last bucket as their home, so they overflow into the first
-// buckets. They differ only in a middle word. A hash byte of 0 must not look like a free slot.
+// buckets. They differ only in a middle word.
 func TestTableSeparatesCollidingKeys(t *testing.T) {
 	const lastBucket = 63
 	for _, topByte := range []uint64{0, 0xff} {
