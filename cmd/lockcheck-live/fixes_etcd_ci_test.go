@@ -17,6 +17,7 @@ import (
 var etcdFixes = []fixTrial{
 	{"etcd: the Go client", onEtcd(tryEtcdToken, tryIsOwner, tryEtcdSessions, tryLateDelete), []string{
 		"Use the create revision of Mutex.Key() as the token; for data in etcd, put Mutex.IsOwner() in each transaction.",
+		"Use the create revision of your own key as the token.",
 		"every holder uses its key's create revision",
 		"every holder uses the granting response's revision",
 		"use one session per client",
