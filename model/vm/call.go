@@ -30,11 +30,13 @@ func (c *compiler) inPlace(f *syntax.Func) bool {
 	// size of a state. So large functions are inlined too, until the code is large.
 	// Costs ignore this, so that no rule loses its per-instance code for it.
 	limit := c.limits.call
-	if int64(len(c.code)) > c.limits.total/8 {
+	if c.codeIsLarge() {
 		limit = c.limits.unroll
 	}
 	return c.depth < c.limits.inline && !c.costs.recursive(f) && c.costs.function(f).nodes <= limit
 }
+
+func (c *compiler) codeIsLarge() bool { return int64(len(c.code)) > c.limits.total/8 }
 
 // call compiles a call whose result, if there is one, is a simple value.
 func (c *compiler) call(f *syntax.Func, args []syntax.Expr, at syntax.Node) operand {

@@ -165,3 +165,30 @@ func TestSliceIsTheProjectionOfTheWhole(t *testing.T) {
 		t.Errorf("only %d models have a slice", sliced)
 	}
 }
+
+// Code for each instance of a large ruleset must not end the inlining, since a real call prevents a slice.
+func TestLargeRulesetLeavesTheSlice(t *testing.T) {
+	text := fmt.Sprintf(`var x, noise: 0..9;
+procedure long(); begin %s end;
+startstate begin x := 0; noise := 0; end;
+ruleset i: 0..9 do rule x = i ==> begin %s end; end;
+rule begin long(); noise := 1; end;
+ruleset i: 0..9 do rule begin x := i; end; end;
+invariant x < 9;`, strings.Repeat("if x = 1 then x := 2; end;", 10), strings.Repeat("if x = 3 then x := i; end;", 20))
+	roomy := defaultLimits
+	roomy.unroll, roomy.code = 20, 200
+	crowded := roomy
+	crowded.total = 1600
+
+	var sizes []int
+	for _, lim := range []limits{roomy, crowded} {
+		p := load(t, text, Options{limits: lim})
+		if p.Slice(nil) == nil {
+			t.Errorf("no slice with %+v", lim)
+		}
+		sizes = append(sizes, len(p.main.code))
+	}
+	if sizes[0] < 2*sizes[1] {
+		t.Errorf("%d instructions with room and %d without, so both treat the ruleset alike", sizes[0], sizes[1])
+	}
+}

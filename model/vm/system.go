@@ -19,6 +19,16 @@ func (p *Program) CoverStmts() int { return len(p.Tree.CoverStmts) }
 // NewMachine implements [model.System].
 func (p *Program) NewMachine() model.Machine { return newMachine(p) }
 
+// RuleInstances is the number of instances of all rules. No state has more successors.
+func (p *Program) RuleInstances() (n int64) {
+	for _, t := range p.rules {
+		if !t.rule.Off {
+			n += int64(t.count)
+		}
+	}
+	return n
+}
+
 // Rules implements [model.System].
 func (p *Program) Rules() []model.RuleInfo {
 	infos := make([]model.RuleInfo, 0, len(p.rules))
