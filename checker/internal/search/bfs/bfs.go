@@ -22,7 +22,7 @@ import (
 
 // Options configure a search. The limits are those of checker.Options.
 type Options struct {
-	Store store.Config // Run sets Words, Executor and Stopped
+	Store store.Config // Run sets Words, Successors, Executor and Stopped
 	// Manifest is the run directory's current manifest, or nil without one.
 	Manifest *store.Manifest
 	Cluster  Cluster // if set, it runs the search
@@ -92,6 +92,9 @@ func newSearch(ctx context.Context, pool *worker.Pool, opt Options) *search {
 		s.opt.Store.Spill = nil
 	}
 	s.opt.Store.Words = pool.Words
+	if system, ok := pool.System.(interface{ RuleInstances() int64 }); ok {
+		s.opt.Store.Successors = system.RuleInstances()
+	}
 	s.opt.Store.Executor = store.Executor{
 		Workers: len(pool.Workers),
 		Parallel: func(n int, f func(worker, task int) error) error {

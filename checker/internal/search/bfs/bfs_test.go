@@ -346,6 +346,27 @@ func TestProgressCountsWhatIsLeftOfALevel(t *testing.T) {
 	}
 }
 
+// Nothing in the earlier levels shows that each state of level 2 has 200 successors.
+func TestTablesKeepToTheMemoryInASuddenlyWideLevel(t *testing.T) {
+	s := search{Program: load(t, `var a, b: 0..50; c: 0..200;
+startstate begin a := 0; b := 0; c := 0; end;
+ruleset i: 1..50 do rule a = 0 ==> begin a := i; end; rule a > 0 & b = 0 ==> begin b := i; end; end;
+ruleset i: 1..200 do rule b > 0 & c = 0 ==> begin c := i; end; end;`)}
+	s.Store.Memory = 8 << 20
+	var before int64
+	s.Progress = func(r *bfs.Result, _ int, _ int64, _ float64) {
+		const bytesInTables = 40
+		wasInTables := before*bytesInTables <= s.Store.Memory/2
+		if wasInTables && r.Store.Len()*bytesInTables > s.Store.Memory {
+			t.Errorf("one round takes the tables from %d states to %d", before, r.Store.Len())
+		}
+		before = r.Store.Len()
+	}
+	if r := s.run(t); r.States != 1+50+50*50+50*50*200 {
+		t.Errorf("%d states", r.States)
+	}
+}
+
 // The result at a limit must not depend on how far the workers came in the last level.
 func mustEndAtAWholeLevel(t *testing.T, r *bfs.Result, kind string) {
 	t.Helper()

@@ -32,6 +32,22 @@ func TestTablesTakeAtMostHalfOfTheMemory(t *testing.T) {
 	}
 }
 
+func TestLevelsOfOneStateFitInTheirCharge(t *testing.T) {
+	cfg := config(1, 0)
+	cfg.Tuning = nil
+	before := liveHeap()
+	s := store.New(cfg)
+	for i := range uint64(40_000) {
+		s.BeginLevel()
+		check(t, s.Add(0, []uint64{i}))
+		check(t, s.Flush(true, func(int, []uint64) {}))
+	}
+	// Tables are charged at most half of the memory.
+	if used := liveHeap() - before; used > 3*s.Charged()/2 {
+		t.Errorf("%d bytes are used, and %d charged", used, s.Charged())
+	}
+}
+
 // Random states do not compress, so 2,000 of them take several times the memory.
 func TestStatesMoveToFilesOnceTheyTakeAThirdOfTheMemory(t *testing.T) {
 	for _, memory := range []int64{12_000, 1 << 20} {

@@ -98,6 +98,9 @@ type Config struct {
 	Cache  Cache                     // optional
 	Tuning *Tuning                   // nil means the default
 
+	// Successors, unless 0, is the most successors that a state can have.
+	Successors int64
+
 	// Stopped, if set, is polled during merges, which can take minutes for a large
 	// level. Once it has returned true, it must keep doing so.
 	Stopped func() bool
@@ -125,18 +128,18 @@ func (c *Config) options() options {
 	return opt
 }
 
-// limitTables makes the hash tables fit in memory. They exceed their share by the successors of one
-// round, and their conversion copies them. That matters only for wide keys, which therefore get a
-// smaller share and shorter rounds.
+// limitTables gives the hash tables half of the memory. They exceed that by the successors of one
+// round, so a round must fit in the other half. The conversion of wide keys needs more room.
 func (c *Config) limitTables(t *Tuning) {
 	const widestNarrowKey, assumedSuccessors = 16, 16
 	width := keyWords(c.Words)
 	fitting := c.Memory / 2 / tableBytes(width)
 	if width > widestNarrowKey {
 		fitting /= 4
-		chunks := fitting / assumedSuccessors / int64(t.ChunkStates)
-		t.RoundChunks = int(min(int64(t.RoundChunks), max(chunks, int64(c.Workers))))
 	}
+
+	chunks := fitting / cmp.Or(c.Successors, assumedSuccessors) / int64(t.ChunkStates)
+	t.RoundChunks = int(min(int64(t.RoundChunks), max(chunks, int64(c.Workers))))
 
 	t.MaxDeep = min(t.MaxDeep, fitting)
 	t.MaxHashed = min(t.MaxHashed, fitting)

@@ -101,7 +101,7 @@ func TestWhenADeepSearchLeavesTables(t *testing.T) {
 	} {
 		s := New(c.cfg).(*hashStore[[2]uint64])
 		s.BeginLevel()
-		s.bounds[1][0], s.count = int32(c.level), c.count
+		s.spans, s.firstSpan[1], s.count = []span{{to: int32(c.level)}}, 1, c.count
 		if got := s.suitsTables(0); got != c.want {
 			t.Errorf("%s: staying in tables is %t", c.name, got)
 		}
