@@ -331,6 +331,18 @@ func TestInterruptionReportsOnlyCheckedLevels(t *testing.T) {
 	}
 }
 
+// The last level can take longest, and an unfinished look at it shows nothing.
+func TestInterruptionEndsTheInspectionOfTheLastLevel(t *testing.T) {
+	s := search{Program: load(t, cube("false", ""))}
+	s.MaxDepth = new(0)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	r, err := s.try(ctx)
+	if err != nil || r.Complete || *r.Limit != (bfs.Limit{Kind: bfs.LimitInterrupt, Depth: -1}) {
+		t.Errorf("error %v, complete %t, limit %v", err, r.Complete, r.Limit)
+	}
+}
+
 func TestProgressCountsWhatIsLeftOfALevel(t *testing.T) {
 	s := search{Program: load(t, cube("false", ""))}
 	s.Store.Tuning = new(store.DefaultTuning)

@@ -67,6 +67,10 @@ func (s *search) stopBefore(depth int, inspect func(depth int) (bool, error)) (b
 		return false, nil
 	}
 	more, err := inspect(depth)
+	if errors.Is(err, store.ErrStopped) {
+		s.Limit = Interrupted(s.ctx, depth-1)
+		return true, nil
+	}
 	if more {
 		s.Limit = limit
 	}
@@ -85,6 +89,7 @@ func (s *search) undecided(name string) bool {
 
 // inspect checks the last permitted level for deadlocks and failing guards, and
 // reports whether anything lies beyond it. If not, the limit cut nothing off.
+// It returns [store.ErrStopped] if the search is stopped first.
 func (s *search) inspect(depth int) (bool, error) {
 	// The first chunk nearly always has a new successor. Then no other need be stored.
 	chunks := s.Store.Chunks(depth)
@@ -102,6 +107,9 @@ func (s *search) inspect(depth int) (bool, error) {
 func (s *search) inspectChunks(depth, from, to int, more bool) (bool, error) {
 	var stepFails atomic.Bool
 	err := s.Run(to-from, nil, func(w *worker.Worker, task int) error {
+		if s.stopped() {
+			return store.ErrStopped
+		}
 		states, err := s.Store.Read(w.ID, depth, from+task)
 		if err != nil {
 			return err

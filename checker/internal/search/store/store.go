@@ -129,7 +129,8 @@ func (c *Config) options() options {
 }
 
 // limitTables gives the hash tables half of the memory. They exceed that by the successors of one
-// round, so a round must fit in the other half. The conversion of wide keys needs more room.
+// round, so a round must fit in the other half, though each worker keeps one chunk.
+// The conversion of wide keys needs more room.
 func (c *Config) limitTables(t *Tuning) {
 	const widestNarrowKey, assumedSuccessors = 16, 16
 	width := keyWords(c.Words)
