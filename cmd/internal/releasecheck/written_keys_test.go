@@ -22,7 +22,7 @@ var jsonReports = []string{
 	"compare suite.yaml --format json",
 	"compare suite.yaml --format events",
 	"compare suite.yaml --format sarif",
-	"explain ttl --faults pause --format json",
+	"explain redlock --faults restart --format json",
 	"threshold redis --faults pause --format json",
 	"list redis --format json",
 }
