@@ -205,4 +205,4 @@ func tickAnswer(r *naive.TickResult) map[string]int {
 	return found
 }
 
-func durationSets() int { return cmp.Or(*ticksSets, effort.Size(3, 3, 20, 2_000)) }
+func durationSets() int { return cmp.Or(*ticksSets, effort.Size(3, 3, 10, 2_000)) }

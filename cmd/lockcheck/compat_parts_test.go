@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"testing/fstest"
 
@@ -16,6 +17,7 @@ import (
 
 // To change a part, a user copies it with the spec. The library's other parts then call that copy.
 func TestReleasedSpecWithItsOwnPart(t *testing.T) {
+	var tested sync.Map // most releases share a spec and a part with another
 	for release, library := range specs.Releases() {
 		if release == "0.1.0" { // its models need copies of all their parts
 			continue
@@ -27,7 +29,8 @@ func TestReleasedSpecWithItsOwnPart(t *testing.T) {
 				whole := verify.FromFS(library, spec)
 				for _, part := range whole.Peek().Sources[1:] {
 					current, _ := fs.ReadFile(specs.Files(), part.Name)
-					if bytes.Equal(current, []byte(part.Text)) {
+					_, isRepeated := tested.LoadOrStore([2]string{whole.Peek().Sources[0].Text, part.Text}, true)
+					if isRepeated || bytes.Equal(current, []byte(part.Text)) {
 						continue
 					}
 					copies := fstest.MapFS{spec: {Data: []byte(whole.Peek().Sources[0].Text)}, part.Name: {Data: []byte(part.Text)}}

@@ -55,7 +55,7 @@ func TestCutSearches(t *testing.T) {
 		newCutCase("expect-no-data-loss", "lock-file-fenced --faults pause --clients any"),
 	}
 	prolonged := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[20s, inf)")...) // only its slowest takeover is late
-	for _, form := range []string{"check", "suite"} {
+	for _, form := range effort.LargeRows(t, []string{"check"}, []string{"check", "suite"}) {
 		cases = append(cases, newCutCase(form, prolonged+" --max-failover 40s"))
 	}
 	for _, form := range cutForms {

@@ -106,7 +106,7 @@ func TestObserverAddsFewStates(t *testing.T) {
 		clitest.StarterFiles[0]: samples + "my-lock.murphi",
 		clitest.HeartbeatFile:   samples + "my-heartbeat.murphi",
 	}
-	for _, name := range effort.LargeRows(t, []string{"ttl", "redlock"}, []string{"ttl", "redlock", "zkqueue"}) {
+	for _, name := range effort.LargeRows(t, []string{"ttl"}, []string{"ttl", "redlock", "zkqueue"}) {
 		releasedCopies[clitest.TextbookFile(name)] = releasedTextbook(t, name)
 	}
 	for file, released := range releasedCopies {

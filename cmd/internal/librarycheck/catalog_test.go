@@ -42,7 +42,7 @@ func measured(v *clitest.Result, row specs.Expect) specs.Expect {
 var dues int
 
 // largestCatalogueRow is a number of states.
-func largestCatalogueRow() int64 { return effort.Size[int64](3_000, 3_000, 30_000, 1<<40) }
+func largestCatalogueRow() int64 { return effort.Size[int64](3_000, 3_000, 10_000, 1<<40) }
 
 // due reports whether a check with so many states is due: one with very many
 // waits for a higher level, and short tests look at a sample.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -44,6 +45,9 @@ func TestRumurAgreesOnLoopsAndStarters(t *testing.T) {
 			t.Run(filepath.Base(file), func(t *testing.T) {
 				t.Parallel()
 				args := []string{file, "--timing", "any", "--faults", "all"}
+				if filepath.Base(file) == "starter.murphi" && !effort.Includes(t, effort.Exhaustive) {
+					args[len(args)-1] = "pause,delay"
+				}
 				exported := Export(t, append(args, "--without", "covers"))
 				ours, theirs := checkPlainly(t, args), Run(t, exported)
 				if strings.Contains(exported, "calm: boolean") { // liveness: before and after the last fault

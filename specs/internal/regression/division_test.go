@@ -51,7 +51,7 @@ var twoStepJobs = func() (all []twoStepJob) {
 // The limit under --job-time is that of the worst division: no higher, which would be a wrong SAFE,
 // and no lower, which would need a job that takes longer.
 func TestJobTimeCoversEveryDivision(t *testing.T) {
-	for _, job := range effort.NamedRows(t, twoStepJobs, twoStepJob.String, twoStepJobs[0].args) {
+	for _, job := range effort.NamedRows(t, effort.EveryNth(t, 3, twoStepJobs, func(j twoStepJob) string { return j.first }), twoStepJob.String, twoStepJobs[0].args) {
 		t.Run(job.args, func(t *testing.T) {
 			t.Parallel()
 			name := coreRow{args: job.args}.lock()

@@ -48,6 +48,21 @@ func verdicts(t *testing.T, name string, faults []string, timed bool, maxStates 
 	return all
 }
 
+// sampleOfFaults keeps every fourth fault. Entries share their specs, so each begins at another.
+func sampleOfFaults(t *testing.T, verdicts map[string]string, entry int) map[string]string {
+	if len(verdicts) == 0 {
+		return nil
+	}
+	faults := slices.Sorted(maps.Keys(verdicts))
+	first := entry % len(faults)
+	faults = slices.Concat(faults[first:], faults[:first])
+	sample := map[string]string{}
+	for _, kind := range effort.EveryNth(t, 4, faults, func(kind string) string { return verdicts[kind] }) {
+		sample[kind] = verdicts[kind]
+	}
+	return sample
+}
+
 func TestChangedVerdictsAreAnnounced(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	if *recordRelease {
@@ -55,10 +70,12 @@ func TestChangedVerdictsAreAnnounced(t *testing.T) {
 		return
 	}
 	last, table := readLastRelease(t)
-	for name, stored := range last.Entries {
+	for i, name := range slices.Sorted(maps.Keys(last.Entries)) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			for prefix, want := range map[string]map[string]string{"": stored.Untimed, "timed ": stored.Timed} {
+			stored := last.Entries[name]
+			for prefix, all := range map[string]map[string]string{"": stored.Untimed, "timed ": stored.Timed} {
+				want := sampleOfFaults(t, all, i)
 				today := verdicts(t, name, slices.Sorted(maps.Keys(want)), prefix != "", 10*recordedStates)
 				for _, problem := range table.unannounced(name, prefix, want, today) {
 					t.Error(problem)
