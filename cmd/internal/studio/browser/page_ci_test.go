@@ -5,9 +5,12 @@ package browser
 import (
 	"fmt"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 func TestEveryTabIsAccessibleAndFits(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), "", usual)
 	b.eval(axe)
 	for _, screen := range []struct {
@@ -66,6 +69,7 @@ var questions = `(() => {
 })()`
 
 func TestBothPlacesGiveTheSameAnswers(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
 	n := value[int](b, `(async () => {
 		const { open, available } = await import("./backend.js");

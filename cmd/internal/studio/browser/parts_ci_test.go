@@ -8,9 +8,12 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"lockcheck/model/effort"
 )
 
 func TestTabsKeepTheirSettings(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	const race = "#v=1&protocol=ttl&guard=reject-lower&ttl=7s&faults=pause=1&stop=pause&for=21s&tab=race"
 	b := open(t, inBrowser(), race, usual)
 
@@ -92,6 +95,7 @@ func TestEachTabOpensOnItsLesson(t *testing.T) {
 }
 
 func TestCodeAndLessons(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "#v=1&protocol=ttl&tab=code", usual)
 	for _, flag := range []string{"--guard reject-lower", "--reads fenced", "--workload rmw"} {
 		b.says("pre.code", flag)
@@ -117,6 +121,7 @@ func TestCodeAndLessons(t *testing.T) {
 }
 
 func TestSharing(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	b.click("#share")
 	b.says("#local-link", "only on this computer")

@@ -10,6 +10,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"lockcheck/model/effort"
 )
 
 const (
@@ -34,6 +36,7 @@ func (b *tab) editorHas(text string) {
 }
 
 func TestPlaygroundChecksASpec(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	b.click(`[data-tab="playground"]`)
 	b.says("#problems", "No syntax or type errors")
@@ -66,6 +69,7 @@ func TestPlaygroundChecksASpec(t *testing.T) {
 }
 
 func TestPlaygroundCheckCanBeCancelled(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	each(t, func(t *testing.T, p place) {
 		b := open(t, p, playground, usual)
 		b.edit(`var x: 0..999999; y: 0..9999; startstate x := 0; y := 0; end; ` +
@@ -81,6 +85,7 @@ func TestPlaygroundCheckCanBeCancelled(t *testing.T) {
 }
 
 func TestPlaygroundKeepsItsText(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), playground, usual)
 	b.until(`location.hash.includes("src=")`)
 	starter := value[string](b, "location.hash")

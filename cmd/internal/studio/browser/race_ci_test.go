@@ -11,6 +11,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"lockcheck/model/effort"
 )
 
 func TestFirstScreenShowsTheRaceAndItsRepair(t *testing.T) {
@@ -53,6 +55,7 @@ func TestFirstScreenShowsTheStatusAndThePause(t *testing.T) {
 }
 
 func TestStepping(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	b.says(".position", "Step 15 of 15")
 	for _, s := range [][2]string{{kb.Home, "Step 0 "}, {" ", "Step 1 "}, {"j", "Step 2 "}, {kb.ArrowLeft, "Step 1 "}, {"v", "Step 15 "}} {
@@ -82,6 +85,7 @@ func TestStepping(t *testing.T) {
 }
 
 func TestDraggingThePauseTurnsTheWriteRed(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	box := value[[]float64](b, `(({ x, y, width }) => [x, y + 8, width])($("#for").getBoundingClientRect())`)
 	mouse := func(kind input.MouseType, fraction float64) {
@@ -105,6 +109,7 @@ func TestDraggingThePauseTurnsTheWriteRed(t *testing.T) {
 }
 
 func TestInvalidValuesMarkResultsStale(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	b.verdict("unsafe")
 	for _, c := range [][2]string{{"soon", "Enter a duration"}, {"0", "“Lease TTL” (0s)"}} { // rejected by the page, by the engine
@@ -135,6 +140,7 @@ func TestAnInvalidLeaseIsReportedOnce(t *testing.T) {
 }
 
 func TestVerdictsExplainThemselves(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	b.says("#advice", "a pause under 10s is safe")
 	b.click(`#repairs [data-flags="--guard reject-lower"]`)
@@ -151,6 +157,7 @@ func TestVerdictsExplainThemselves(t *testing.T) {
 }
 
 func TestFaultSetsAndMap(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), "", usual)
 	b.exists("#repairs li")
 	b.click("#fault-sets summary")
@@ -166,6 +173,7 @@ func TestFaultSetsAndMap(t *testing.T) {
 }
 
 func TestProductsAndTheirSettings(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
 	b.click("#more > summary")
 	b.click("#group-Tokens summary")
@@ -223,6 +231,7 @@ func TestAnotherProtocolGetsTheSameQuestion(t *testing.T) {
 }
 
 func TestPanesWithOneVerdictHaveOneColour(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), "", usual)
 	b.verdict("unsafe")
 	b.write("#for-text", "9")

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"lockcheck/model/effort"
 )
 
 // overlaps lists the labels of the lanes that cover one another by more than a
@@ -31,6 +33,7 @@ const violations = `axe.run(document, { resultTypes: ["violations"] }).then((r) 
 	v.nodes.map((n) => v.id + ": " + n.target.join(" ") + ": " + n.failureSummary)))`
 
 func TestPagesLookRight(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	for i, c := range asked {
 		t.Run(c.name, func(t *testing.T) {
 			a := ask(t, c.command, c.exit)

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"lockcheck/model/effort"
 )
 
 // panel is what the page shows of a step.
@@ -139,6 +141,7 @@ func (b *tab) shows(t *trace, step int, believed, held map[string]map[int]bool) 
 }
 
 func TestKeysWalkThroughACounterexample(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	for _, c := range asked {
 		t.Run(c.name, func(t *testing.T) {
 			a := ask(t, c.command, c.exit)

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // summarySuite has a run with pauses, one with several nodes, one in real time,
@@ -76,6 +78,7 @@ const see = `(() => {
 // TestSummaryLooksRight: the summary of a job is drawn as GitHub draws it. Nothing
 // of Markdown or Mermaid is left as text, each run has its lanes, and it all fits.
 func TestSummaryLooksRight(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	dir := t.TempDir()
 	page, text := summaryPage(t, dir)
 	runs := strings.Count(text, "```mermaid\n")

@@ -6,6 +6,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 func TestTimelineOfKubernetesLease(t *testing.T) {
@@ -39,6 +41,7 @@ func TestCounterexampleReplacesAnImpossibleSchedule(t *testing.T) {
 }
 
 func TestTimelineOfAPlaygroundModel(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	source, err := os.ReadFile("../engine/testdata/own.murphi")
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // watchGreen sets sawGreen whenever the page shows anything in the colour of SAFE.
@@ -60,6 +62,7 @@ func settingsGrid() (grid [][2]string) {
 }
 
 func TestNoScheduleIsGreenWhileAnotherFails(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
 	b.onLoad(watchGreen)
 	replaced := map[string]bool{}
@@ -88,6 +91,7 @@ func TestNoScheduleIsGreenWhileAnotherFails(t *testing.T) {
 }
 
 func TestGreenEndsWithTheSettingsThatEarnedIt(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "#v=1&protocol=redisson&faults=pause=1&stop=pause&for=8s&tab=race", usual)
 	b.eval(watchGreen)
 	b.exists(`.selected[data-outcome="good"]`)
