@@ -56,7 +56,7 @@ func due(states int64) bool {
 
 // TestCatalogue checks the rows of specs/expected. The level standard takes the small
 // default rows, and the other small rows of a few protocols; extended takes
-// all but the largest. With -update it fills in the numbers, never the verdicts.
+// those of up to 10,000 states. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()
 	if err != nil {
