@@ -80,6 +80,7 @@ func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any 
 }
 
 func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const safeWithTwoHolders = "redlock-extend nodes=3 faults=pause=1"
 	checks := []string{
 		"ttl faults=failover", // the original refuses to keep the data in Redis

@@ -6,11 +6,13 @@ import (
 
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 // init does not copy this file.
 
 func TestBothStartersLoseDataWhereTTLDoes(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const murphiStarter = "../../../../specs/starter/starter.murphi"
 	for _, fault := range []string{"none", "pause", "delay", "crash"} {
 		for _, fenced := range []bool{false, true} {
