@@ -48,7 +48,7 @@ func forRenewingLocks(t *testing.T, test func(*testing.T, formula)) {
 	}
 	name := func(f formula) string { return f.spec + " " + f.params + " " + f.faults }
 	rows = effort.NamedRows(t, rows, name, "ttl renewal=checked ttl=9s renew=3s pause=1,delay=1")
-	for _, f := range effort.EveryNth(t, 4, rows, func(f formula) string { return f.spec }) {
+	for _, f := range effort.EveryNth(t, 8, rows, func(f formula) string { return f.spec }) {
 		t.Run(name(f), func(t *testing.T) {
 			t.Parallel()
 			test(t, f)

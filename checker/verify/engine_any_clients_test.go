@@ -131,7 +131,7 @@ func TestThreeClientsNeverContradictAProof(t *testing.T) {
 		{"zkqueue-fencing", verify.NewRequest(verify.Param("watch", "parent"), verify.Faults("none"))},
 	}
 	locks := []string{"ttl", "zkqueue", "etcd", "k8s-lease", "row-lease", "lock-file", "../../specs/starter/starter.murphi"}
-	for seed := range effort.Size(0, 0, 14, 140) {
+	for seed := range effort.Size(0, 0, len(locks), 140) {
 		lock := locks[seed%len(locks)]
 		draws = append(draws, draw{lock, drawVariant(t, rand.New(rand.NewPCG(135, uint64(seed))), lock)})
 	}

@@ -223,10 +223,11 @@ func (d draw) command(options []report.OptionChange, percent time.Duration) stri
 func TestRecommendationsKeepTheMargins(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	products := strings.Fields("k8s patroni dynamodb etcd-go etcdctl curator kazoo consul-go redisson bullmq symfony redis-py")
-	for i, product := range products {
+	oneOfEachKind := strings.Fields("k8s patroni dynamodb etcd-go kazoo consul-go redisson bullmq symfony")
+	for _, product := range effort.LargeRows(t, oneOfEachKind, products) {
 		t.Run(product, func(t *testing.T) {
 			t.Parallel()
-			r := rand.New(rand.NewPCG(49, uint64(i)))
+			r := rand.New(rand.NewPCG(49, uint64(slices.Index(products, product))))
 			for range effort.Size(1, 1, 1, 40) {
 				checkRecommendation(t, drawRequest(r, product))
 			}

@@ -93,8 +93,23 @@ var starterEdits = []starterEdit{
 	{"the lease is left to expire", []string{starterRelease, "reset(c);"}, ""},
 }
 
-// TestStarterGate follows the advice of init --model, and then edits the model.
 func TestStarterGate(t *testing.T) {
+	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
+	sample := slices.DeleteFunc(slices.Clone(starterEdits), func(e starterEdit) bool { return !slices.Contains(everyday, e.name) })
+	if len(sample) != len(everyday) {
+		t.Fatalf("an edit of %q is missing", everyday)
+	}
+	gateStarterEdits(t, effort.Size("--clients 2", "--clients 3"), effort.LargeRows(t, sample, starterEdits))
+}
+
+// With two clients the gate is quick enough for every edit.
+func TestStarterGateWithTwoClients(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	gateStarterEdits(t, "--clients 2", starterEdits)
+}
+
+// gateStarterEdits follows the advice of init --model, and then edits the model.
+func gateStarterEdits(t *testing.T, clients string, edits []starterEdit) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	t.Chdir(t.TempDir())
@@ -103,22 +118,13 @@ func TestStarterGate(t *testing.T) {
 	printed, _ := runProgram(t, "init --model "+model)
 	starter := strings.Replace(string(fileContents(t, model)), "GUARD: none", "GUARD: fencing", 1)
 	noError(t, os.WriteFile(model, []byte(starter), 0o644))
-	clients := effort.Size("--clients 2", "--clients 3")
 	writeBaseline := strings.Replace(printedCommand(t, printed, "init"), "--clients 3", clients, 1)
 	printed, _ = runProgram(t, writeBaseline)
 	withBaseline := printedCommand(t, printed, "compare")
 	// A mistake may be there before the baseline is stored, so the gate must also work without one.
 	withoutBaseline, _, _ := strings.Cut(withBaseline, " --baseline")
 
-	name := func(e starterEdit) string { return e.name }
-	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
-	outcome := func(e starterEdit) string {
-		if slices.Contains(everyday, e.name) { // so that the sample has them
-			return e.name
-		}
-		return e.finds
-	}
-	for _, e := range effort.NamedRows(t, effort.EveryNth(t, 12, starterEdits, outcome), name, everyday...) {
+	for _, e := range edits {
 		t.Run(e.name, func(t *testing.T) {
 			noError(t, os.WriteFile(model, []byte(e.apply(t, starter)), 0o644))
 			for _, gate := range []string{withBaseline, withoutBaseline} {

@@ -109,14 +109,21 @@ func TestObserverAddsFewStates(t *testing.T) {
 	for _, name := range effort.LargeRows(t, []string{"ttl"}, []string{"ttl", "redlock", "zkqueue"}) {
 		releasedCopies[clitest.TextbookFile(name)] = releasedTextbook(t, name)
 	}
+	states := func(file string) int64 {
+		r, err := cli.PlanForTest(t, file, strings.Fields("--faults pause,crash --property all")).Check(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r.Result.States
+	}
 	for file, released := range releasedCopies {
 		withoutLeaving := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
-		now := clitest.Check(t, withoutLeaving, "--faults", "pause,crash", "--property", "all").States
-		before := clitest.Check(t, released, "--faults", "pause,crash", "--property", "all").States
+		now := states(withoutLeaving)
+		before := states(released)
 		if now == 0 || now > before+before/10 {
 			t.Errorf("%s has %d states, and had %d without the observer", file, now, before)
 		}
-		if all := clitest.Check(t, file, "--faults", "pause,crash", "--property", "all").States; all > now+now/2 {
+		if all := states(file); all > now+now/2 {
 			t.Errorf("%s has %d states, but only %d if no client leaves", file, all, now)
 		}
 	}

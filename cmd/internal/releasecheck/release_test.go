@@ -55,13 +55,13 @@ func TestAgreesWithRelease(t *testing.T) {
 			for i, r := range coreRequests() {
 				t.Run(r.String(), func(t *testing.T) {
 					t.Parallel()
-					trial{c, t, t.TempDir()}.runCore(rand.New(rand.NewPCG(131, uint64(i))), r)
+					newTrial(t, c).runCore(rand.New(rand.NewPCG(131, uint64(i))), r)
 				})
 			}
 			for seed := range cmp.Or(*requests, count) {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) {
 					t.Parallel()
-					trial{c, t, t.TempDir()}.runDrawn(rand.New(rand.NewPCG(120, uint64(seed))))
+					newTrial(t, c).runDrawn(rand.New(rand.NewPCG(120, uint64(seed))))
 				})
 			}
 		})
@@ -92,6 +92,12 @@ type trial struct {
 	*comparison
 	t   *testing.T
 	dir string
+
+	oldVerdicts map[string]int // by arguments, since the search for a limit precedes the checks around it
+}
+
+func newTrial(t *testing.T, c *comparison) trial {
+	return trial{comparison: c, t: t, dir: t.TempDir(), oldVerdicts: map[string]int{}}
 }
 
 // runCore compares a request that the release must decide, on both sides of its limit if it is timed.
@@ -142,7 +148,15 @@ func (x trial) old(args string) int {
 	return status
 }
 
-func (x trial) oldVerdict(r request) int { return x.old("check --quiet " + r.String() + releasedLimit) }
+func (x trial) oldVerdict(r request) int { return x.oldCheck("check --quiet " + r.String()) }
+
+// oldCheck runs a check of the release within its limit, and only once.
+func (x trial) oldCheck(args string) int {
+	if _, isKnown := x.oldVerdicts[args]; !isKnown {
+		x.oldVerdicts[args] = x.old(args + releasedLimit)
+	}
+	return x.oldVerdicts[args]
+}
 
 // validPart drops the settings that the release rejects, and reports whether it decides the rest.
 func (x trial) validPart(r request) (valid request, decided bool) {
@@ -212,7 +226,7 @@ func (x trial) expect(kind, args string, was int, allowed func(now int) bool) {
 
 func (x trial) compareCheck(kind, model string, r request, report string) {
 	check := "check --quiet " + model + " " + r.flags()
-	was := x.old(check + releasedLimit)
+	was := x.oldCheck(check)
 	x.expect(kind, check+todaysLimit, was, func(now int) bool { return x.notes.allow(r, was, now) })
 	if was != fails {
 		return

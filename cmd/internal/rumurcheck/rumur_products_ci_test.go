@@ -53,12 +53,14 @@ func TestRumurChecksEverySpec(t *testing.T) {
 
 var rumurProductChecks = [][]string{
 	{
+		"k8s-lease-fencing --release after-stop --release-check current-holder --faults pause=1",
 		"k8s-lease-fencing --release after-stop --release-check current-holder --faults pause=1,partition=1",
 		"k8s-lease-fencing --clock wall --faults delay=1,crash=1,clock-jump=1",
 		"k8s-lease --faults partition",
 		"k8s-lease-early-release",
 	},
 	{
+		"dynamodb-lock-in-store --faults pause=1",
 		"dynamodb-lock-in-store --faults pause=1,partition=1",
 		"dynamodb-lock --faults delay,crash --property mutual-exclusion",
 		"dynamodb-lock --on-unavailable keeps-lock --faults partition --property mutual-exclusion",
@@ -75,12 +77,14 @@ var rumurProductChecks = [][]string{
 		"cron-lock",
 	},
 	{
+		"pg-advisory-same-session --nesting balanced --faults crash=1,restart=1",
 		"pg-advisory-same-session --nesting balanced --faults crash=1,partition=1,restart=1",
 		"pg-advisory-pooled --scope transaction --faults pause,delay",
 		"pg-advisory-pooled --property recoverable",
 		"pg-advisory --faults failover",
 	},
 	{
+		"object-store-lease --faults pause=1,reap=1",
 		"object-store-lease --faults pause=1,loss=1,reap=1",
 		"object-store --conditional ignored --faults none",
 		"terraform --faults loss",

@@ -19,6 +19,7 @@ import (
 func TestRumurAgreesOnLoopsAndStarters(t *testing.T) {
 	invariant := regexp.MustCompile(`(?m)^invariant "[^"]+"`)
 	withObserver := map[string]string{"starter.murphi": specs.Starter, "heartbeat.murphi": specs.HeartbeatStarter}
+	fewerFaults := map[string]string{"starter.murphi": "pause=1,delay=1", "heartbeat.murphi": "pause=1,crash=1"}
 	for _, folder := range []string{"loop", "starter"} {
 		dir := t.TempDir()
 		if err := os.CopyFS(dir, os.DirFS("../../../specs/"+folder)); err != nil {
@@ -45,8 +46,9 @@ func TestRumurAgreesOnLoopsAndStarters(t *testing.T) {
 			t.Run(filepath.Base(file), func(t *testing.T) {
 				t.Parallel()
 				args := []string{file, "--timing", "any", "--faults", "all"}
-				if filepath.Base(file) == "starter.murphi" && !effort.Includes(t, effort.Exhaustive) {
-					args[len(args)-1] = "pause,delay"
+				sample, isLarge := fewerFaults[filepath.Base(file)]
+				if isLarge && !effort.Includes(t, effort.Exhaustive) {
+					args[len(args)-1] = sample
 				}
 				exported := Export(t, append(args, "--without", "covers"))
 				ours, theirs := checkPlainly(t, args), Run(t, exported)

@@ -199,12 +199,20 @@ func TestEveryProductHasAReadableChart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	const everyday = "patroni"
+	requests := []string{"pause=2h", "delay=2h", "faults=partition", "outage=2h", "max-failover=1s"}
 	charts := 0
-	for _, e := range effort.NamedRows(t, entries, func(e specs.Entry) string { return e.Name }, "patroni") {
-		for _, flags := range []string{"pause=2h", "delay=2h", "faults=partition", "outage=2h", "max-failover=1s"} {
-			if e.Base == "" && e.Name != strings.TrimSuffix(e.Spec, ".murphi") { // a variant of a protocol
-				continue
+	for i, e := range effort.NamedRows(t, entries, func(e specs.Entry) string { return e.Name }, everyday) {
+		if e.Base == "" && e.Name != strings.TrimSuffix(e.Spec, ".murphi") { // a variant of a protocol
+			continue
+		}
+		chartsBefore := charts
+		for turn := range requests {
+			hasItsChart := e.Name != everyday && charts > chartsBefore
+			if hasItsChart && !effort.Includes(t, effort.Exhaustive) {
+				break
 			}
+			flags := requests[(i+turn)%len(requests)] // each product begins with another
 			t.Run(e.Name+" "+flags, func(t *testing.T) {
 				r := check(t, e.Name+" "+flags)
 				if r == nil || r.Violation() == nil {
@@ -224,7 +232,7 @@ func TestEveryProductHasAReadableChart(t *testing.T) {
 			})
 		}
 	}
-	if charts < effort.Size(3, 3, 80) {
+	if charts < effort.Size(5, 5, 45, 150) {
 		t.Errorf("only %d charts", charts)
 	}
 }
