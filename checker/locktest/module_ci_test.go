@@ -1,7 +1,6 @@
 package locktest_test
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,22 +11,19 @@ import (
 	"lockcheck/model/effort"
 )
 
-// userModule returns the folder of a new module that imports lockcheck.
+// userModule returns the folder of a new module that imports lockcheck. It uses a workspace,
+// because with a replace directive Go would compile lockcheck again.
 func userModule(t *testing.T) string {
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
+	root, err := filepath.Abs("../..")
+	noError(t, err)
+	dir := t.TempDir()
+	for _, args := range [][]string{{"mod", "init", "user"}, {"work", "init", ".", root}} {
+		cmd := exec.Command("go", args...)
+		cmd.Dir = dir
+		if output, err := cmd.CombinedOutput(); err != nil {
+			t.Fatalf("go %v: %v\n%s", args, err, output)
 		}
 	}
-	root, err := filepath.Abs("../..")
-	must(err)
-	sums, err := os.ReadFile(filepath.Join(root, "go.sum"))
-	must(err)
-	dir := t.TempDir()
-	must(os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o644))
-	module := fmt.Appendf(nil, "module user\n\nrequire lockcheck v0.0.0\n\nreplace lockcheck => %q\n", root)
-	must(os.WriteFile(filepath.Join(dir, "go.mod"), module, 0o644))
 	return dir
 }
 
@@ -36,7 +32,7 @@ func TestFromAnotherModule(t *testing.T) {
 	dir := userModule(t)
 	noError(t, os.CopyFS(dir, os.DirFS("testdata/user")))
 
-	output, _ := exec.Command("go", "-C", dir, "test", "-mod=mod", "-vet=off", "-v").CombinedOutput()
+	output, _ := exec.Command("go", "-C", dir, "test", "-vet=off", "-v").CombinedOutput()
 	for _, want := range []string{
 		"--- PASS: TestMyLock", "--- PASS: TestLibrary", "--- FAIL: TestBroken",
 		"mylock_test.go:21: mylock.murphi is UNSAFE, want SAFE",
@@ -76,7 +72,7 @@ func TestWaiterOfTheManualFromAnotherModule(t *testing.T) {
 	noError(t, os.WriteFile(filepath.Join(dir, "waiter_test.go"), append([]byte(waiterTests), model...), 0o644))
 
 	goTest := func(env ...string) string {
-		cmd := exec.Command("go", "-C", dir, "test", "-mod=mod", "-vet=off", "-v", "-artifacts")
+		cmd := exec.Command("go", "-C", dir, "test", "-vet=off", "-v", "-artifacts")
 		cmd.Env = append(os.Environ(), env...)
 		output, _ := cmd.CombinedOutput()
 		t.Logf("%s", output)
