@@ -3,7 +3,6 @@ package main
 import (
 	"os"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -95,11 +94,9 @@ var starterEdits = []starterEdit{
 
 func TestStarterGate(t *testing.T) {
 	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
-	sample := slices.DeleteFunc(slices.Clone(starterEdits), func(e starterEdit) bool { return !slices.Contains(everyday, e.name) })
-	if len(sample) != len(everyday) {
-		t.Fatalf("an edit of %q is missing", everyday)
-	}
-	gateStarterEdits(t, effort.Size("--clients 2", "--clients 3"), effort.LargeRows(t, sample, starterEdits))
+	firstOfEachOutcome := effort.EveryNth(t, len(starterEdits), starterEdits, func(e starterEdit) string { return e.finds })
+	edits := effort.NamedRows(t, firstOfEachOutcome, func(e starterEdit) string { return e.name }, everyday...)
+	gateStarterEdits(t, effort.Size("--clients 2", "--clients 3"), edits)
 }
 
 // With two clients the gate is quick enough for every edit.

@@ -81,13 +81,12 @@ func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any 
 
 func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	const safeWithTwoHolders = "redlock-extend nodes=3 faults=pause=1"
 	checks := []string{
 		"ttl faults=failover", // the original refuses to keep the data in Redis
 		"ttl-fencing faults=reap",
 		"redlock nodes=3 faults=pause=1",
 		"redlock-extend nodes=3 faults=pause=1 pauses=anywhere", // undoing that flag assumes the fault away
-		safeWithTwoHolders,
+		"redlock-extend nodes=3 faults=pause=1",                 // SAFE, with two holders
 		"zkqueue pause=1s",
 		"zkqueue-fencing faults=crash",
 	}
@@ -98,8 +97,7 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 		}
 	}
 
-	hasTwoHolders := func(check string) bool { return check == safeWithTwoHolders }
-	for _, check := range effort.SampleRows(t, 6, effort.LargeRows(t, checks, append(more, checks...)), hasTwoHolders) {
+	for _, check := range effort.LargeRows(t, checks, append(more, checks...)) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(verify.Library(name)), flags)
