@@ -364,7 +364,8 @@ invariant "small" forall i: ix do isundefined(a[i]) | a[i] < 40000 end;`,
 
 func TestMachineAgreesWithTheInterpreter(t *testing.T) {
 	for name, text := range models {
-		if !effort.Includes(t, effort.Standard) && name == "instructions are counted for each evaluation" {
+		isSlow := name == "instructions are counted for each evaluation" || name == "a million instructions and no more"
+		if isSlow && !effort.Includes(t, effort.Standard) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) { agree(t, text) })

@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -123,6 +124,7 @@ func defaultsOf(t *testing.T, name string) map[string]string {
 }
 
 func TestChangedDefaultsAreAnnounced(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	last, table := readLastRelease(t)
 	for name, stored := range last.Entries {
 		for _, problem := range table.unannounced(name, "--", stored.Defaults, defaultsOf(t, name)) {
