@@ -364,8 +364,7 @@ invariant "small" forall i: ix do isundefined(a[i]) | a[i] < 40000 end;`,
 
 func TestMachineAgreesWithTheInterpreter(t *testing.T) {
 	for name, text := range models {
-		isSlow := name == "instructions are counted for each evaluation" || name == "a million instructions and no more"
-		if isSlow && !effort.Includes(t, effort.Standard) {
+		if !effort.Includes(t, effort.Standard) && name == "instructions are counted for each evaluation" {
 			continue
 		}
 		t.Run(name, func(t *testing.T) { agree(t, text) })
