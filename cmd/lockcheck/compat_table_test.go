@@ -136,6 +136,25 @@ var storedFiles = map[string][]storedCommands{
 		exits(0, "check ttl --faults none -o r.htm").writing("r.htm", "<html"),
 		exits(0, "graph ttl -o race.dot").writing("race.dot", "digraph lockcheck"),
 	},
+
+	"0.16.0": {
+		exits(0, table16, suiteGate, takeover15, "check ttl --fencing --fail-on assumed --quiet"),
+		exits(1, "check my-ttl.murphi --fencing --quiet", takeover15+" --split true"),
+		replays("slow-takeover-v2.json"),
+		exits(1, takeover16+" --split true"+json2).withKeysOf("slow-takeover-v2.json"),
+		exits(0, "check my-ttl.murphi --fencing --quiet").after(replace("my-ttl.murphi", "--! off-by-default ", "${0}storage-restart,")),
+		exits(1, table16).after(replace("my-ttl.murphi", `!FENCED \| t >= highest`, "true")),
+		exits(3, "compare my-ttl.murphi,redis --pause 5s --expect no-data-loss", "check ttl-fencing --faults crash --workload rmw --fail-on assumed --quiet"),
+		exits(2, "init my-ttl.murphi,redis --pause 5s --force"),
+		exits(0, takeover16).after(replace("my-heartbeat.murphi", `takeover TTL \+ SKEW`, "takeover TTL")).printing("at most 40s"),
+		exits(0, takeover16).after(replace("my-heartbeat.murphi", `, TTL \+ SKEW\]`, ", inf)")).printing("only declared"),
+
+		exits(1, suiteGate).after(replace("tasks.py", "timeout=30", "timeout=3")),
+		exits(1, suiteGate).after(replace("wrapped.py", "ex=30", "ex=90")),
+		exits(2, "check redis-py --config tasks.py --max-failover 1m").after(replace("tasks.py", ", timeout=30", "")),
+		exits(0, "check node-redlock --config take.ts --max-failover 2m"+json2).printing("retryCount"),
+		exits(0, "check ttl --faults crash"+json2).printing(`"advice"`),
+	},
 }
 
 // The commands that the table repeats. A number names the release whose samples they fit.
@@ -159,4 +178,6 @@ const (
 	redisson14 = "check redisson --config Jobs.java --lockWatchdogTimeout 30s --quiet --pause "
 	table15    = "compare my-lock.murphi,ttl-fencing --expect no-data-loss --fencing --faults pause" + tableBaseline
 	takeover15 = "check my-heartbeat.murphi --fencing --max-failover 40s --quiet"
+	table16    = "compare my-ttl.murphi,zkqueue --fencing --clients 2 --faults pause,storage-restart" + tableBaseline
+	takeover16 = "check my-heartbeat.murphi --fencing --max-failover 40s"
 )
