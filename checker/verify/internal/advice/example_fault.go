@@ -2,6 +2,7 @@ package advice
 
 import (
 	"context"
+	_ "embed"
 	"slices"
 
 	"lockcheck/checker"
@@ -11,31 +12,12 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// This observer remembers who has held the lock, and whether a fault has struck. It adds no rule, so a
-// run of the observed model is also one of the original. Its variables are undefined until they are true.
-const (
-	faultVariables = `
-var
-  example_held: array [%[1]s] of boolean; -- the client believed before the last step, or earlier
-  example_struck: boolean;
-  example_struck_later: boolean;          -- after some client's grant
-function example_any_held(): boolean;
-begin return exists c: %[1]s do !isundefined(example_held[c]) end; end;
-function example_handed_over(): boolean;
-begin return example_any_held() & exists c: %[1]s do believes(c) & isundefined(example_held[c]) end; end;
-procedure example_step();
-begin for c: %[1]s do if believes(c) then example_held[c] := true; end; end; end;
-procedure example_fault();
-begin
-  example_step();
-  example_struck := true;
-  if example_any_held() then example_struck_later := true; end;
-end;`
-
-	faultInvariants = `
-invariant "example-fault-and-handover" isundefined(example_struck_later) | !example_handed_over();
-invariant "example-fault" isundefined(example_struck);
-invariant "example-handover" !example_handed_over();`
+// The parts of the observer that finds a run with a fault and a handover.
+var (
+	//go:embed observer/fault-variables.murphi
+	faultVariables string
+	//go:embed observer/fault-invariants.murphi
+	faultInvariants string
 )
 
 // A goal is a kind of run: one that violates an invariant of the observer.

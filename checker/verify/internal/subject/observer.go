@@ -1,17 +1,18 @@
 package subject
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 
 	"lockcheck/model/murphi/syntax"
 )
 
 // This file helps an analysis to add an observer to an unchecked model; see [Change.Extend].
 
-// ParseObserver parses a part of an observer, in which %[1]s stands for the type of clients.
+// ParseObserver parses a part of an observer, in which CLIENT_TYPE stands for the type of clients.
 func ParseObserver(text, client string) *syntax.Model {
-	part, _ := syntax.Parse(&syntax.Source{Name: "observer", Text: fmt.Sprintf(text, client)}) // the type check reports any error
+	text = strings.ReplaceAll(text, "CLIENT_TYPE", client)
+	part, _ := syntax.Parse(&syntax.Source{Name: "observer", Text: text}) // the type check reports any error
 	return part
 }
 

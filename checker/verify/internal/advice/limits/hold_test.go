@@ -41,6 +41,7 @@ func TestSlowestTakeover(t *testing.T) {
 			holds(c) & lapsed ==> begin undefine holder; note_expiry(c); end;`)
 	}
 	openExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, inf)"}
+	slowExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, TTL + SKEW + 30s]"}
 	requests := []string{`  rule "Write"`, `rule "Ask" runs(c, idle) & !has_requested[c] ==> begin note_request(c); end;
 		rule "Write"`}
 	flag := func(name string) []string {
@@ -71,6 +72,10 @@ func TestSlowestTakeover(t *testing.T) {
 		}
 	}
 
+	crashOfAll := []string{"-- Hazards.", `rule "CrashAll"  --! fault crash
+		true ==> begin for c: client do reset(c); end; end;
+		-- Hazards.`}
+
 	for i, c := range []struct {
 		name  string
 		edits []string
@@ -82,6 +87,8 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the expiry has no upper bound", openExpiry, "", "only declared: a dead holder's lock may wait"},
 		{"the owner acquires again, and renews until it releases", slices.Concat(reentrant, []string{"begin return believes(c);", "begin return in_job(c);"}), "", inTime},
 		{"a slow sweep, and other steps without a bound", slices.Concat(marks, deletes("[0, 60s]"), requests), "", late},
+		{"a crash that is not followed hides no late run of another", slices.Concat(crashOfAll, slowExpiry), "", late},
+		{"a crash that is not followed", crashOfAll, "", "only declared: a rule for a crash"},
 
 		{"unedited", nil, "", inTime},
 		{"a dead client believes", staysDead, "", inTime},
@@ -109,7 +116,7 @@ func TestSlowestTakeover(t *testing.T) {
 			"max-failover=24h", "only declared: some run exceeds it, and the search for the slowest takeover is too large"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if i >= 5 {
+			if i >= 7 {
 				effort.SkipBelow(t, effort.Standard)
 			}
 			plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
