@@ -285,7 +285,7 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 	if err != nil {
 		return nil, "", err
 	}
-	if q.property == failsOver && confirmed.limit != nil {
+	if q.property == failsOver && confirmed.outcome == unconfirmed {
 		res = withoutSafe(res, confirmed.limit)
 	}
 

@@ -45,14 +45,14 @@ func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) erro
 func confirmFigures(ctx context.Context, c subject.Check, a *report.Availability, t *report.Tolerances) {
 	confirmed, contradiction := confirmEarliest(ctx, c, a, t.Takeover)
 	if a.Longest != "" && t.TakeoverUndecided {
-		confirmed.limit = cmp.Or(t.Limit, report.Undecided("the search for a takeover did not finish"))
+		confirmed = stoppedBy(cmp.Or(t.Limit, report.Undecided("the search for a takeover did not finish")))
 	}
 	confirmed, contradiction = confirmSlowest(ctx, c, a, confirmed, contradiction)
 
 	switch {
 	case contradiction != nil:
 		setUnknown(a, contradiction)
-	case confirmed.limit != nil:
+	case confirmed.outcome == unconfirmed:
 		setUnknown(a, errUnconfirmed)
 		a.TakeoverUndecided = true
 		if c.Request.MaxFailover != "" || ctx.Err() != nil {

@@ -30,17 +30,17 @@ func judgeSlowest(ctx context.Context, c subject.Check, declared, allowed, setba
 
 	switch {
 	case overrun.Limit != nil:
-		return Confirmation{limit: overrun.Limit}
+		return stoppedBy(overrun.Limit)
 	case overrun.Found:
-		return Confirmation{exceeds: formatDuration(wait + setback), run: runText(hold.Run(overrun))}
+		return Confirmation{outcome: exceedsRequired, bound: formatDuration(wait + setback), run: runText(hold.Run(overrun))}
 	case overrun.Unjudged != "" && exceedsDeclared:
-		return Confirmation{unjudged: "some run exceeds it, and " + overrun.Unjudged, waiter: waiterAssumption(c)}
+		return Confirmation{outcome: onlyDeclared, reason: "some run exceeds it, and " + overrun.Unjudged, waiter: waiterAssumption(c)}
 	case overrun.Unjudged != "":
-		return Confirmation{unjudged: overrun.Unjudged, waiter: waiterAssumption(c)}
+		return Confirmation{outcome: onlyDeclared, reason: overrun.Unjudged, waiter: waiterAssumption(c)}
 	case exceedsDeclared:
-		return Confirmation{atMost: formatDuration(requiredTakeover(c)), waiter: waiterAssumption(c)}
+		return Confirmation{outcome: withinRequired, bound: formatDuration(requiredTakeover(c)), waiter: waiterAssumption(c)}
 	}
-	return Confirmation{waiter: waiterAssumption(c)}
+	return Confirmation{outcome: withinDeclared, waiter: waiterAssumption(c)}
 }
 
 // requiredTakeover returns --max-failover, or 0 if it is not given.

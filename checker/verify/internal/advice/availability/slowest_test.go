@@ -35,6 +35,25 @@ func TestEveryFormatCanSayThatATimeIsOnlyDeclared(t *testing.T) {
 	}
 }
 
+// The row expires within 35s, although 32s are declared. A clock that steps back by 2s makes that 37s.
+func TestSlowestRunLeavesTimeForAStepBack(t *testing.T) {
+	target := advicetest.Heartbeat(
+		"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, TTL + SKEW + 3s]",
+		"--! duration SKEW", "--! duration MAX_JUMP 2s \"largest clock jump\" role max-jump\n--! duration SKEW",
+		`  rule "Crash"`, `rule "Jump"  --! fault clock-jump role jump delay [TTL - SKEW - MAX_JUMP, inf)
+			holds(c) ==> begin undefine holder; note_expiry(c); end;
+			rule "Crash"`)
+	for flags, want := range map[string]string{
+		"max-failover=36.999s clock-jump=2s": "unsafe",
+		"max-failover=37s clock-jump=2s":     "safe",
+		"max-failover=34.999s":               "unsafe",
+		"max-failover=35s":                   "safe",
+	} {
+		r := advicetest.Must(advicetest.Plan(target, "guard=fencing "+flags).Check(t.Context()))
+		advicetest.Equal(t, flags, r.Requirements[0].Verdict, want)
+	}
+}
+
 // In each of these, `holds` is missing or ends in time, but the others stay blocked.
 func TestSlowestRunOnlyAddsFailures(t *testing.T) {
 	blockedBy := func(rules string) []string {
