@@ -1,0 +1,67 @@
+package availability
+
+import (
+	"testing"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+)
+
+// outageFigures are those of a holder that survives no silent outage, and whose limit for lost responses is 8s.
+func outageFigures() *report.Availability {
+	return &report.Availability{
+		Failing:      report.FaultLimit{LastSafe: "4.999s", FirstUnsafe: "5s"},
+		Hanging:      report.FaultLimit{Undecided: true},
+		Silent:       report.FaultLimit{FirstUnsafe: "0s"},
+		LostResponse: report.FaultLimit{LastSafe: "7.999s", FirstUnsafe: "8s"},
+	}
+}
+
+func TestRisksAreTheUncheckedKindsThatCostTheLock(t *testing.T) {
+	for _, c := range []struct{ outage, kind, checked, risks string }{
+		{"", "", "[]", "[silent]"},
+		{"7.999s", "", "[fail hang]", "[silent]"},
+		{"8s", "", "[fail hang]", "[silent lost-response]"},
+		{"8s", "silent", "[silent]", "[fail lost-response]"},
+		{"8s", "all", "[fail hang silent lost-response]", "[]"},
+	} {
+		r := &request.Request{Outage: c.outage, OutageKind: c.kind}
+		var risks []report.OutageKind
+		for _, risk := range Risks(outageFigures(), r) {
+			risks = append(risks, risk.Kind)
+		}
+		expect(t, "checked in "+c.outage+c.kind, Kinds(r), c.checked)
+		expect(t, "risks in "+c.outage+c.kind, risks, c.risks)
+	}
+}
+
+// Consul's health check ends a session after 5s, and its monitor retries every 2s.
+func TestRemedyIsThatOfTheFirstCauseThatApplies(t *testing.T) {
+	for _, c := range []struct{ words, kind, length, want string }{
+		{"", "pause", "5s", "[health-check true]"},
+		{"", "pause", "4.999s", "[ false]"},
+		{"health-check=off", "pause", "5s", "[ false]"},
+		{"", "fail", "5s", "[health-check true]"},
+		{"", "fail", "0s", "[MonitorRetries true]"},
+		{".MonitorRetries=2", "fail", "3.999s", "[ false]"},
+		{"", "silent", "0s", "[ true]"},
+	} {
+		remedy, known := noError(ProductOf(catalogued(t, "consul-go", c.words))).Remedy(c.kind, durationOrZero(c.length))
+		expect(t, c.words+" "+c.kind+" "+c.length, []any{remedy.Option, known}, c.want)
+	}
+}
+
+func TestOnlyASilentOutageNeedsATimeout(t *testing.T) {
+	p := noError(ProductOf(catalogued(t, "k8s", "")))
+	expect(t, "all kinds", p.Needs(report.OutageKinds()), "map[rest.Config.Timeout:5s]")
+	expect(t, "calls fail", p.Needs([]report.OutageKind{report.OutageFail}), "map[]")
+
+	withTimeout := noError(p.With(p.settings, map[string]string{"rest.Config.Timeout": "3s"}))
+	expect(t, "with a timeout", withTimeout.Needs(report.OutageKinds()), "map[]")
+}
+
+func TestWhichHoldersGiveUpAtADeadline(t *testing.T) {
+	for name, want := range map[string]string{"k8s": "renew-deadline", "dynamodb": "", "consul-go": ""} {
+		expect(t, name, noError(ProductOf(catalogued(t, name, ""))).holderDeadline(), want)
+	}
+}
