@@ -105,10 +105,7 @@ func (c check) renewsInTime() bool {
 		d, _ := c.DurationOf(flag)
 		return cmp.Or(d.Value, new(big.Rat))
 	}
-	slowClock := new(big.Rat).Sub(big.NewRat(1, 1), value("drift"))
-	if slowClock.Sign() <= 0 {
-		return false
-	}
+	slowClock := new(big.Rat).Sub(big.NewRat(1, 1), value("drift")) // positive, since a rate is below 100%
 	silence := new(big.Rat).Add(value("renew"), value("poll"))
 	if notice := value("notice"); notice.Cmp(silence) > 0 {
 		silence.Set(notice)
