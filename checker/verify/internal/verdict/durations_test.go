@@ -2,6 +2,7 @@ package verdict_test
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +20,7 @@ func TestGivenDurations(t *testing.T) {
 		{"none are given", nil, script{"own": "HHH"}, "own", "SAFE HHH"},
 		{"the own search fails", given, script{"own": "error"}, "own", "error"},
 		{"the own search covers them", []option{givenDurations, coveredDurations}, script{"own": "HHH"}, "own", "SAFE HHH"},
-		{"no property is timed", []option{givenDurations, noTimedForm}, script{"own": "--H"}, "own", "SAFE H"},
+		{"no property is timed", []option{givenDurations, noTimedForm}, script{"own": "--HH"}, "own", "SAFE HH"},
 		{"data is lost already", given, script{"own": "VHH"}, "own", "UNSAFE VHH"},
 		{"a quick search confirms", given, script{"own": "HHH", "timed": "HH-"}, "own, timed@20000", "SAFE HHH"},
 		{"a quick search overturns", given, script{"own": "HHH", "timed": "VH-"}, "own, timed@20000", "UNSAFE VH"},
@@ -37,6 +38,10 @@ func TestGivenDurations(t *testing.T) {
 			script{"own": "HHH", "timed": "??- states"}, "own@5000, timed@5000", "INCOMPLETE ??H states"},
 		{"a partial search of the worst timing confirms only what holds", fenced,
 			script{"own": "HHH", "worst": "HV?", "timed": "HH-"}, "own, worst@14000, timed@20000", "SAFE HHH"},
+		{"the worst timing adds nothing to a timed violation", fenced,
+			script{"own": "HHH", "worst": "??? states", "timed": "?V- states|HV-"}, "own, worst@14000, timed@20000, timed", "UNSAFE HV"},
+		{"its search has a bug", fenced, script{"own": "HHH", "worst": "bug"}, "own, worst@14000", "error"},
+		{"the model refuses it", fenced, script{"own": "HHH", "worst": "error", "timed": "HH-"}, "own, worst@14000, timed@20000", "SAFE HHH"},
 		{"the tokens are broken", given, script{"own": "?V? tokens"}, "own", "UNSAFE ?V? tokens"},
 		{"the model refuses them", []option{givenDurations, func(s *scenario) { s.refusesTiming = true }},
 			script{"own": "HHH"}, "own", "INCOMPLETE ??H undecided"},
@@ -59,6 +64,11 @@ func TestDefaultDurations(t *testing.T) {
 		{"a large search gives up", defaults, large("HH-", ""), alone, "SAFE HHH, durations untested"},
 		{"one fault makes them suspect", defaults, large("V?- budget", "VH-"), alone + ", timed", "UNSAFE VH"},
 		{"suspect ones are never excused", defaults, large("V?- budget", "??- states"), alone + ", timed", "INCOMPLETE ??H states"},
+		{"the model refuses one fault", defaults, large("error", ""), alone, "SAFE HHH, durations untested"},
+		{"a limit below the budget is the user's", []option{defaultDurations, maxStates(19_999)},
+			large("HH-", ""), "own@19999, timed@19999", "INCOMPLETE ??H states"},
+		{"one that equals it changes nothing", []option{defaultDurations, twoFaults, maxStates(20_000)}, large("HH-", ""),
+			strings.Replace(alone, "own", "own@20000", 1), "SAFE HHH, durations untested"},
 		{"the user allows a longer search", []option{defaultDurations, twoFaults, maxStates(50_000)}, large("HH-", "??- states"),
 			strings.Replace(alone, "own", "own@50000", 1) + ", timed@50000", "SAFE HHH, durations untested"},
 	})
@@ -79,6 +89,24 @@ func TestFurtherSearchesHaveSettingsOfTheirOwn(t *testing.T) {
 	}
 	if !reflect.DeepEqual(s.received, want) {
 		t.Errorf("got %+v", s.received)
+	}
+}
+
+func TestFurtherSearchesGetPastAKnownViolation(t *testing.T) {
+	for own, isUnsafe := range map[string]bool{"HHH": false, "HVH": true} {
+		outcomes := script{"own": own, "worst": "??? states", "timed": "??- states", "timed/none": "HH-"}
+		given := rule{options: []option{givenDurations, worstTiming, quick}, script: outcomes}.scenario(t)
+		given.mustReach()
+		worst, timed := given.received["worst"], given.received["timed"]
+		if worst.First == isUnsafe || worst.Sliced != isUnsafe || slices.Contains(timed.Awaited, lostData) != isUnsafe {
+			t.Errorf("after %s: got %+v", own, given.received)
+		}
+
+		defaults := rule{options: []option{defaultDurations}, script: outcomes}.scenario(t)
+		defaults.mustReach()
+		if faultless, searched := defaults.received["timed/none"]; !searched || faultless.First == isUnsafe {
+			t.Errorf("after %s: got %+v", own, defaults.received)
+		}
 	}
 }
 

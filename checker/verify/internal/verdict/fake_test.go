@@ -23,7 +23,9 @@ const (
 	lostData     = "no-stale-write"
 	grantedTwice = "grant-exclusion"
 	stuck        = "recoverable"
-	failedStep   = "no-run-time-error" // most outcomes omit it
+	failedStep   = "no-run-time-error" // most outcomes omit it and those that follow
+	asserted     = "release-frees"
+	deadlock     = "no-deadlock"
 )
 
 // A script gives the outcomes of each search by its name, such as "own" or "3/timed" for the timed
@@ -54,6 +56,7 @@ type world struct {
 
 	searches   []string                    // with their limits on states, as "timed@20000"
 	received   map[string]verdict.Settings // by the last search of each name
+	goals      [][]string                  // of each proof
 	attributed int
 }
 
@@ -131,6 +134,8 @@ func parseOutcome(outcome string, timed bool) *checker.Result {
 		{Name: grantedTwice, Kind: property.Invariant},
 		{Name: stuck, Kind: property.Liveness},
 		{Name: failedStep, Kind: property.RunTime},
+		{Name: asserted, Kind: property.Assert},
+		{Name: deadlock, Kind: property.Deadlock},
 	}
 	for i, letter := range letters {
 		q := all[i]
@@ -176,9 +181,12 @@ func (f fake) ProveWithoutStalls(_ context.Context, invariants []string, s verdi
 }
 
 func (f fake) playProof(name string, invariants []string, s verdict.Settings) (*checker.Result, error) {
+	f.goals = append(f.goals, invariants)
 	res, err := f.play(name, s.MaxStates)
 	if res != nil {
-		isNoGoal := func(q checker.PropertyResult) bool { return !slices.Contains(invariants, q.Name) }
+		isNoGoal := func(q checker.PropertyResult) bool {
+			return q.Kind == property.Invariant && !slices.Contains(invariants, q.Name)
+		}
 		res.Properties = slices.DeleteFunc(res.Properties, isNoGoal)
 		res.Proof = &checker.Proof{Width: 2}
 	}
@@ -292,6 +300,16 @@ func (r rule) scenario(t *testing.T) *scenario {
 
 func (s *scenario) reach() (*checker.Result, error) {
 	return verdict.Reach(s.t.Context(), s.newCheck("", s.check), s.settings, s.extent)
+}
+
+// mustReach is [scenario.reach] for a script without errors.
+func (s *scenario) mustReach() *checker.Result {
+	s.t.Helper()
+	res, err := s.reach()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return res
 }
 
 // summarize is the inverse of parseOutcome, with the verdict in front.
