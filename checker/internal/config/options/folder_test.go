@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -60,15 +61,7 @@ func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}", "d/w.env", "LEASE_DURATION=9s\nTZ=UTC"), "$", other + "d/w.env:1: LEASE_DURATION 9s"},
 		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}"), "$", plain + " d/c.yml:3: env_file names a file that was not read"},
 	} {
-		t.Chdir(t.TempDir())
-		for i := 0; i < len(c.files); i += 2 {
-			if err := os.MkdirAll(filepath.Dir(c.files[i]), 0o700); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(c.files[i], []byte(c.files[i+1]), 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}
+		writeFiles(t, c.files...)
 		var files []File
 		for name := range strings.FieldsSeq(strings.ReplaceAll(c.args, "$", c.files[0])) {
 			files = append(files, File{Name: name})
@@ -119,5 +112,56 @@ func TestSearchNamesWhatItCannotReadAndCanBeStopped(t *testing.T) {
 	defer cancel()
 	if _, _, err := Occurrences(ctx, checks, Folder{Dir: ".", Skip: func(string) bool { cancel(); return false }}); !errors.Is(err, context.Canceled) {
 		t.Errorf("a cancelled search returns %v", err)
+	}
+}
+
+// writeFiles moves to a new folder with some files, each given as its name and then its text.
+func writeFiles(t *testing.T, files ...string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	for file := range slices.Chunk(files, 2) {
+		if err := os.MkdirAll(filepath.Dir(file[0]), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(file[0], []byte(file[1]), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// A file that is surely loaded is an alternative. A mere neighbour gets only a warning.
+func TestValuesOfOtherFiles(t *testing.T) {
+	const k8s, warns, silent = "k8s-lease", "?A file that was not checked has another value", "--lease-duration 60s | alternatives: none."
+	beside := func(other, want string) scenario {
+		return scenario{k8s, map[string]string{"a.yml": "e: {leaseDuration: 60s}", "b.yml": other}, "a.yml", want}
+	}
+	compose := func(text, name, other, want string) scenario {
+		return scenario{k8s, map[string]string{"a.yml": service(text), name: other}, "a.yml", want}
+	}
+	const loads = "{env_file: w.env, environment: [LEASE_DURATION=60s]}"
+	for _, s := range []scenario{
+		beside("e: {leaseDuration: 9s}", warns+" | alternatives: none."),
+		beside("e: {leaseDuration: 1m}", silent),
+		beside("e: {leaseDuration: '${T}'}", silent),
+		beside("e: {leaseDuration: 9s}", silent).with("--lease-duration=60s"),
+		beside("e: {leaseDuration: 9s}", silent).pinned("read e.leaseDuration"),
+		beside("e: {retryPeriod: 9s}", warns),
+		beside("e: {retryPeriod: null}", silent),
+		beside("leaderElect: false", warns),
+		beside("leaderElect: true", silent),
+		compose(loads, "w.env", "RETRY_PERIOD=9s\nRENEW_DEADLINE=20s", warns+" | alternatives: --lease-duration 60s --renew-deadline 20s --retry-period 9s;"),
+		compose(loads, "w.env", "LEADER_ELECT=false", warns+" | alternatives: unknown."),
+		compose(loads, "w.env", "LEASE_DURATION=9s", warns+" | alternatives: none."), // environment wins
+		compose("environment: ['LEASE_DURATION=${T:-60s}']", ".env", "T=9s", warns+" | alternatives: --lease-duration 9s."),
+		compose("environment: ['LEASE_DURATION=${T:-60s}']", ".env", "T=", silent),
+		compose("environment: [LEASE_DURATION=60s]", ".env", "RETRY_PERIOD=9s", warns+" | alternatives: none."),
+		{"redisson", map[string]string{"a.yml": "lockWatchdogTimeout: 9000\nspring.config.import: b.yml", "b.yml": "lockWatchdogTimeout: 1000"}, "a.yml", warns + " | alternatives: --ttl 1s."},
+	} {
+		var files []string
+		for name, text := range s.files {
+			files = append(files, name, text)
+		}
+		writeFiles(t, files...)
+		s.check(t)
 	}
 }

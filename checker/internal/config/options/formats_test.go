@@ -25,7 +25,6 @@ func readText(product string, files ...File) string {
 }
 
 func TestFilesAsPeopleWriteThem(t *testing.T) {
-	effort.SkipBelow(t, effort.Extended)
 	const k8s = "--lease-duration 60s --renew-deadline 40s --retry-period 5s;"
 	for _, c := range []struct{ product, name, text, want string }{
 		{"k8s-lease", "a.yaml", "l2: {leaseDuration: 60s, leaseRenewDeadline: 40s, leaseRetryPeriod: 5s}", k8s + " ReleaseOnCancel is taken to be off"},
@@ -41,7 +40,6 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"redisson", "a.ini", "[r]\nlockWatchdogTimeout = 9000 ; ms", "--ttl 9s;"},
 		{"redisson", "a.yml", "profile: @env@\nlockWatchdogTimeout: 9000", "--ttl 9s;"},
 		{"redisson", "A.java", "lock.tryLock(1, 9, TimeUnit.SECONDS);", "--renewal off --ttl 9s;"},
-		{"redisson", "a.yml", strings.Repeat("lockWatchdogTimeout: 9000\n", 2000), "--ttl 9s;"},
 		{"shedlock-jdbc", "a.yml", "lock-at-most-for: ${LIMIT:PT2M}", "--lock-at-most-for 2m; a.yml:1: lock-at-most-for PT2M is only a default"},
 		{"shedlock-jdbc", "a.yml", "lock-at-most-for: ${job.limit:PT2M}\njob: {limit: PT9S}", "--lock-at-most-for 9s;"},
 		{"shedlock-jdbc", "A.java", `@SchedulerLock(name = "a", lockAtMostFor = "PT9S") void run() {}`, "--lock-at-most-for 9s;"},
@@ -77,10 +75,17 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"k8s-lease", "a.yaml", "leaseDuration: [60s]", "a.yaml:1: leaseDuration resembles"},
 		{"k8s-lease", "a.yaml", "leaseDuration: 60s\ncache: {ttl: 5s}\nhttp: {retryInterval: 1s}", "--lease-duration 60s;"},
 		{"k8s-lease", "a.yaml", "leaderElection: {enabled: false, leaseDuration: 60s}", "a.yaml:1: leaderElection.enabled: must be true"},
-		{"redisson", "a.yml", "x: &x |\n" + strings.Repeat("  k=v\n", 999) + "y: [" + strings.Repeat("*x,", 999) + "]", "a.yml: its aliases expand too far"},
 	} {
 		if got := readText(c.product, File{Name: c.name, Text: []byte(c.text)}); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s, %.80q:\ngot  %q\nwant %q", c.product, c.text, got, c.want)
 		}
 	}
+}
+
+func TestLargeFiles(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	checkAll(t,
+		one("redisson", "a.yml", strings.Repeat("lockWatchdogTimeout: 9000\n", 2000), "--ttl 9s"),
+		one("redisson", "a.yml", "x: &x |\n"+strings.Repeat("  k=v\n", 999)+"y: ["+strings.Repeat("*x,", 999)+"]", "a.yml: its aliases expand too far"),
+	)
 }

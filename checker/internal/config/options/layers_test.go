@@ -1,74 +1,9 @@
 package options
 
 import (
-	"slices"
 	"strings"
 	"testing"
-
-	"lockcheck/checker/report/phrase"
-	"lockcheck/specs"
 )
-
-// A scenario is files, the arguments of --config, and the result.
-type scenario struct {
-	product string
-	files   map[string]string
-	args    string
-	// want is the flags or the start of the error, then texts that the rest must hold,
-	// divided by " | ". A text after "!" must be absent. After "?" comes the start of a warning.
-	want string
-}
-
-func (s scenario) read(args []string) (*Settings, error) {
-	var files []File
-	for _, arg := range args {
-		name, selector, _ := strings.Cut(arg, "#")
-		files = append(files, File{Name: name, Text: []byte(s.files[name]), Selector: selector})
-	}
-	settings, _ := Vocabulary{Options: specs.Entry{Name: s.product}.Options(), product: s.product}.Translate(nil)
-	return settings, settings.ReadFiles(files)
-}
-
-func (s scenario) check(t *testing.T) {
-	t.Helper()
-	settings, err := s.read(strings.Fields(s.args))
-	got := phrase.Flags(settings.Flags()) + ";\n" + strings.Join(settings.Echo, "\n")
-	for _, c := range settings.Caveats {
-		if !isAssumption(c) {
-			got += "\ncaveat: " + c.Text
-		}
-	}
-	wants := strings.Split(s.want, " | ")
-	doubt := slices.IndexFunc(settings.Caveats, func(c specs.Caveat) bool { return c.Kind == "config" && c.Fix != "" })
-	switch {
-	case err != nil:
-		got = err.Error()
-	case doubt >= 0:
-		got = "?" + settings.Caveats[doubt].Text + "\n" + got
-	default:
-		wants[0] += ";"
-	}
-	ok := strings.HasPrefix(got, wants[0]) && !strings.Contains(got, "hunter2")
-	for _, want := range wants[1:] {
-		text, absent := strings.CutPrefix(want, "!")
-		ok = ok && strings.Contains(got, text) != absent
-	}
-	if !ok {
-		t.Errorf("%s --config %s with %q:\ngot  %s\nwant %s", s.product, s.args, s.files, got, s.want)
-	}
-}
-
-// isAssumption reports whether a caveat is one that every result without pins, or about code, has.
-func isAssumption(c specs.Caveat) bool { return c.Kind == "config" && c.Fix == "" || c.Kind == "code" }
-
-func one(product, name, text, want string) scenario {
-	file, _, _ := strings.Cut(name, "#")
-	return scenario{product, map[string]string{file: text}, name, want}
-}
-
-func two(product, extension, base, overlay, want string) scenario {
-	return scenario{product, map[string]string{"a" + extension: base, "b" + extension: overlay}, "a" + extension + " b" + extension, want}
-}
 
 func deployment(name, containers string) string {
 	return "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: " + name + "}\nspec: {template: {spec: {containers: [" + containers + "]}}}\n"

@@ -1,11 +1,11 @@
 package options
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
 
-	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
 
@@ -349,10 +349,6 @@ func TestSeveralLocks(t *testing.T) {
 		mixed     = "class A {\n  RLock l;\n  void a() {\n    l.lock(600, SECONDS);\n  }\n  void b() {\n    l.lock();\n  }\n}"
 		jobs      = "@SchedulerLock(name = \"a\", lockAtMostFor = \"1h\", lockAtLeastFor = \"30m\")\n@SchedulerLock(name = \"b\")\n"
 	)
-	withFile := func(s scenario, name, text string) scenario {
-		s.files[name], s.args = text, s.args+" "+name
-		return s
-	}
 	for _, c := range []struct {
 		scenario
 		others string // the flags of the alternatives
@@ -372,7 +368,7 @@ func TestSeveralLocks(t *testing.T) {
 		{one("redisson", "A.java", strings.Replace(mixed, "lock()", "lock(-1, SECONDS)", 1), "?A.java:7: | --renewal off --ttl 600s;"), "default"},
 		{one("redisson", "A.java", strings.Replace(mixed, "l.lock()", "other.lock()", 1), "?A.java:7: | does not cover it"), ""},
 		{one("redisson", "A.java#b", mixed, "A.java:7: | with --lockWatchdogTimeout"), ""},
-		{withFile(one("redisson", "A.java", mixed, "?A.java:4: | \n--ttl 9s;"), "a.yml", "lockWatchdogTimeout: 9000"), "--renewal off --ttl 600s"},
+		{one("redisson", "A.java", mixed, "?A.java:4: | \n--ttl 9s;").and("a.yml", "lockWatchdogTimeout: 9000"), "--renewal off --ttl 600s"},
 
 		{one("shedlock-redis", "A.java", jobs, "?A.java:2: the job b has no lockAtMostFor | does not cover it | --ttl 1h;"), ""},
 		{one("shedlock-jdbc", "A.java", jobs+`@EnableSchedulerLock(defaultLockAtMostFor = "10m")`, "--lock-at-least-for 30m --lock-at-most-for 1h"), "--lock-at-most-for 10m"},
@@ -393,24 +389,13 @@ func TestSeveralLocks(t *testing.T) {
 
 		// A call that only the catalogue identifies never conflicts with a value that has the option's name.
 		{spring("new RedisLockRegistry(f, a, 60000).obtain(b)\n  .lock(Duration.ofSeconds(3));", "?A.java:3: | has a lease of 3s | --ttl 1m;"), "--ttl 3s"},
-		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "?a.go:1: | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), "--ttl 1s"},
-		{withFile(one("redislock", "a.go", "l.Obtain(ctx, key, config.TTL, nil)", "?a.go:1: | cannot compute | --ttl 9s;"), "a.yml", "lock: {ttl: 9s}"), ""},
+		{one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "?a.go:1: | --ttl 9s;").and("a.yml", "lock: {ttl: 9s}"), "--ttl 1s"},
+		{one("redislock", "a.go", "l.Obtain(ctx, key, config.TTL, nil)", "?a.go:1: | cannot compute | --ttl 9s;").and("a.yml", "lock: {ttl: 9s}"), ""},
 		{one("shedlock-redis", "A.java", "@EnableSchedulerLock(defaultLockAtMostFor = \"10m\") // shedlock\nnew LockConfiguration(now, a, Duration.ofMinutes(1), least);", "?A.java:2: | --ttl 10m;"), "--ttl 1m"},
 	} {
 		c.check(t)
 		settings, _ := c.read(strings.Fields(c.args))
-		var others []string
-		for _, a := range settings.Alternatives() {
-			switch {
-			case a.NeverExpires:
-				others = append(others, "never")
-			case len(a.Flags) == 0 && a.Flags != nil:
-				others = append(others, "default")
-			default:
-				others = append(others, phrase.Flags(a.Flags))
-			}
-		}
-		if got := strings.Join(others, "; "); got != c.others {
+		if got := describeAlternatives(settings); got != cmp.Or(c.others, "none") {
 			t.Errorf("%q: the alternatives are %q, want %q", c.files, got, c.others)
 		}
 	}

@@ -95,3 +95,73 @@ func TestValuesThatDependOnTheParser(t *testing.T) {
 		s.check(t)
 	}
 }
+
+func TestPinsOverruleGuesses(t *testing.T) {
+	const (
+		k8s     = "k8s-lease"
+		limiter = "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, px=100)"
+		lease   = "set.ex, in a lock call"
+		marker  = "set.px, in a lock call"
+	)
+	checkAll(t,
+		one("symfony", "a.yml", "report: {ttl: 9}", "--ttl 9s").pinned("read report.ttl"),
+		one("symfony", "a.yml", "ttl: 9", "a.yml: no option is pinned as read").pinned("ignored ttl"),
+		one(k8s, "a.yml", components, "--lease-duration 60s --retry-period 5s").pinned("ignored web.election.leaseDuration"),
+		one(k8s, "a.yml", "retryPeriod: 5s\nprobeRetryPeriod: 9s", "a.yml:2: | conflicts").pinned("read probeRetryPeriod"),
+		one(k8s, "a.yml", deployment("a", "{name: m, args: [--lease-duration=9s, --retry-period=1s]}"), "--retry-period 1s").
+			pinned("ignored Deployment/a containers.m.args.lease-duration"),
+		one("redis", "a.py", limiter, "--ttl 9s | alternatives: none.").pinned("read "+lease, "ignored "+marker),
+		one("redis", "a.py", limiter, "?a.py:1: | \n--ttl 100ms; | alternatives: --ttl 9s.").pinned("read "+lease, "read "+marker),
+		redisPy("r.lock('a', 9)\nr.lock('b', 5)", "--ttl 9s | alternatives: none.").pinned("read r.lock.timeout", "ignored r.lock.timeout (2)"),
+
+		// A suite without the pin of a call keeps its values, and a failure of that call is the result.
+		one("redis", "a.py", "r.set(b, t, nx=True, px=100)", "?a.py:1: | \n--ttl 9s; | alternatives: --ttl 100ms instead.").and("b.yml", "EX: 9").pinned("read EX"),
+		one("redis", "a.py", "r.set(b, t, nx=True, px=100)", "?a.py:1: | alternatives: --ttl 100ms.").and("b.yml", "EX: 9").pinned("read EX", "read "+marker),
+		nodeRedlock("const LOCK_DURATION = 9000\nredlock.acquire(keys, LOCK_DURATION * 2)", "?a.ts:2: | \n--ttl 9s; | alternatives: --ttl 18000ms.").pinned("read LOCK_DURATION"),
+	)
+}
+
+// A gate fails if the value of an ignored place changes, so that value must stand for the whole place.
+func TestPlacesInFolder(t *testing.T) {
+	const given = "a.yml"
+	workload := deployment("a", "{name: m, args: [--lease-duration=9s]}")
+	const workloadPlace = "Deployment/a containers.m.args.lease-duration = read"
+	for _, c := range []struct{ text, name, other, want string }{
+		{"e: {leaseDuration: 9s}", "b.yml", "e: null", "e.leaseDuration = read; e = null"},
+		{"e: {leaseDuration: 9s}", "b.yml", "e: {leaseDuration: '${T}'}", "e.leaseDuration = read; e.leaseDuration = $T"},
+		{"e: {leaseDuration: 9s}", "b.yml", "e: {port: 1}", "e.leaseDuration = read"},
+		{"e: {leaseDuration: 9s}", "b.yml", "leaseDuration: [\n# leaseDuration", "e.leaseDuration = read; leaseDuration = sha256:"},
+		{"e: {leaseDuration: 9s}", "b.go", "c := C{LeaseDuration: time.Minute}", "e.leaseDuration = read"},
+		{"leaseDuration: ${T:9s}", ".env", "T=5s\nU=5s", "leaseDuration = read; T = 5s"},
+		{"args: [--lease-duration=9s]", "b.yml", "args: [--lease-duration=5s]", "args.lease-duration = read; args.lease-duration = 5s"},
+		{workload, "b.yml", "- {op: remove, path: /spec/template}", workloadPlace + "; patch = sha256:"},
+		{workload, "b.yml", "- {op: remove, path: /spec/replicas}", workloadPlace},
+		{"{{- if .Values.e.on }}\nleaseDuration: 9s\n{{- end }}", "b.yml", "e: {on: true, off: false}\nf: {on: true}", "leaseDuration, if .Values.e.on = read; e.on, as a condition = true"},
+		{"{{- if .Values.e.on }}\nleaseDuration: 9s\n{{- end }}", "b.yml", "e: {on: null}", "leaseDuration, if .Values.e.on = read; e.on, as a condition = null"},
+		{"{{- if .Values.e.on }}\nleaseDuration: 9s\n{{- end }}", "b.yml", "e: {on: hunter2}", "leaseDuration, if .Values.e.on = read"},
+	} {
+		writeFiles(t, given, c.text, c.name, c.other)
+		got := listOccurrences(t, "k8s-lease", Folder{Dir: "."}, File{Name: given})
+		if !strings.HasPrefix(got, c.want) || strings.Count(got, ";") != strings.Count(c.want, ";") {
+			t.Errorf("%q beside %q:\ngot  %s\nwant %s", c.other, c.text, got, c.want)
+		}
+	}
+}
+
+func TestSourceFilesWithoutPinsAreNamed(t *testing.T) {
+	const sets = "c := C{LeaseDuration: time.Minute}"
+	for _, c := range []struct{ name, text, want string }{
+		{"b.go", sets, "These source files set an option, but no check reads them: b.go:1 (leader-elect-lease-duration)."},
+		{"b.go", "// LeaseDuration", ""},
+		{"b_test.go", sets, ""},
+		{"vendor/b.go", sets, ""},
+		{"build/resources/b.go", sets, ""},
+	} {
+		writeFiles(t, "a.yml", "leaseDuration: 9s", c.name, c.text)
+		settings, _ := scenario{product: "k8s-lease"}.request(nil)
+		_, caveats, err := Occurrences(t.Context(), []Reading{{settings, []File{{Name: "a.yml"}}}}, Folder{Dir: "."})
+		if got := strings.Join(caveats.Texts(), ""); err != nil || !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s with %q: got %q, %v", c.name, c.text, got, err)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
 )
 
 // TestWriteBack puts a new value in the place of each source, and reads the file again.
@@ -40,6 +41,9 @@ func TestWriteBack(t *testing.T) {
 		one("shedlock-jdbc", "A.java", `@SchedulerLock(lockAtMostFor = "${a.b:PT5M}")`, "A.java:1:39 lockAtMostFor PT5M ms -> PT1H30M"),
 		one("mongodb", "a.json", `{"DistributedLockLifetime": "00:00:30"}`, "a.json:1:30 DistributedLockLifetime 00:00:30 -> 01:30:00"),
 		one("pg-advisory", "a.conf", "tcp_user_timeout = '2min'", "a.conf:1:21 tcp_user_timeout 2min ms -> 90min"),
+		one("bullmq", "a.yml", "lockDuration: !!int 9 # 9", "a.yml:1:21 lockDuration 9 ms -> 5400000"),
+		one("bullmq", "a.yml", "lockDuration: &a9 9", "a.yml:1:19 lockDuration 9 ms -> 5400000"),
+		one("bullmq", "a.yml", "lockDuration: &9_09z 9", "a.yml:1:22 lockDuration 9 ms -> 5400000"),
 		one("sqs", "a.tf", "visibility_timeout_seconds = 30", "a.tf:1:30 visibility_timeout_seconds 30 s -> 5400"),
 	} {
 		const value = 90 * time.Minute
@@ -97,6 +101,30 @@ func TestErrorsHavePlaces(t *testing.T) {
 		}
 		if at := e.Sources[0]; fmt.Sprintf("%s:%d:%d %s %s", at.File, at.Line, at.Column, at.Key, at.Text) != s.want {
 			t.Errorf("got %+v, want %s", at, s.want)
+		}
+	}
+}
+
+func TestBlame(t *testing.T) {
+	s := two("k8s-lease", ".yml", "leaseDuration: 9s\nretryPeriod: 1s", "renewDeadline: 20s", "")
+	settings, _ := s.read(strings.Fields(s.args))
+	for _, c := range []struct {
+		flag string
+		err  error
+		want string // the keys; an overlay comes first
+	}{
+		{"retry-period", errors.New("no"), "retryPeriod"},
+		{"max-pause", errors.New("no"), ""},
+		{"lease-duration", &murphi.DurationError{Flags: []string{"lease-duration", "renew-deadline"}}, "renewDeadline leaseDuration"},
+	} {
+		var keys []string
+		if blamed := Blame(settings.Sources, c.flag, c.err); blamed != nil {
+			for _, source := range blamed.Sources {
+				keys = append(keys, source.Key)
+			}
+		}
+		if got := strings.Join(keys, " "); got != c.want {
+			t.Errorf("--%s: got %q, want %q", c.flag, got, c.want)
 		}
 	}
 }

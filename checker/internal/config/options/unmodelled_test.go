@@ -174,6 +174,24 @@ func TestLocksWithoutTakeoverTime(t *testing.T) {
 	}
 }
 
+// Only the checked lease shows that a wrapper is the real lock. A flag does not say where its value goes.
+func TestWrapperWithoutTheLeaseExcusesNoSecondCommand(t *testing.T) {
+	const twoSteps = pythonClient + "from locks import Lock\nr.setnx(k, t)\nr.expire(k, 9)\n"
+	for lease, wantRefusal := range map[string]bool{"9": false, "compute()": true} {
+		for _, needsTakeoverTime := range []bool{false, true} {
+			settings, files := one("redis", "a.py", twoSteps+"Lock(r, k, ex="+lease+")", "").request([]string{"a.py", "--ttl=9s"})
+			settings.NeedsTakeoverTime = needsTakeoverTime
+			err := settings.ReadFiles(files)
+			if (settings.NoTakeoverTime != nil) != wantRefusal || (err != nil) != (wantRefusal && needsTakeoverTime) {
+				t.Errorf("ex=%s, with a takeover time %t: got %v and %v", lease, needsTakeoverTime, settings.NoTakeoverTime, err)
+			}
+			if err == nil && strings.Contains(describeAlternatives(settings), "never") != wantRefusal {
+				t.Errorf("ex=%s: the alternatives are %s", lease, describeAlternatives(settings))
+			}
+		}
+	}
+}
+
 // uncoveredUses has each feature of the catalogue. Its want is the start of the warning.
 var uncoveredUses = []scenario{
 	redisson("RLock of() {\n  return client.getFairLock(a);\n}", "A.java:3: getFairLock creates a fair lock"),

@@ -1,0 +1,107 @@
+package configfile
+
+import (
+	"strings"
+	"testing"
+)
+
+var stateNames = [...]string{LeaseAbsent: "absent", LeaseHidden: "hidden", LeaseSetLater: "later", LeaseUnsure: "unsure", LeaseUnread: "unread"}
+
+// checkLocks compares the lease of each lock call in the samples, or else its state.
+func checkLocks(t *testing.T, samples []sample) {
+	t.Helper()
+	for _, c := range samples {
+		document, err := Parse(c.name, c.text)
+		var all []string
+		for _, call := range document.Locks {
+			if call.State == LeaseGiven {
+				all = append(all, strings.TrimSpace(call.Lease.Value+kindNames[call.Lease.Kind]))
+			} else {
+				all = append(all, stateNames[call.State])
+			}
+		}
+		if got := strings.Join(all, ", "); err != nil || got != c.want {
+			t.Errorf("%s with %q: got %q, %v, want %q", c.name, c.text, got, err, c.want)
+		}
+	}
+}
+
+// A lock surely has no lease only if the file shows that it is the library's.
+func TestWhoseCallItIs(t *testing.T) {
+	const (
+		redsync = "import \"github.com/go-redsync/redsync/v4\"\n"
+		facade  = "<?php use Illuminate\\Support\\Facades\\"
+	)
+	checkLocks(t, []sample{
+		{"a.py", "from redis import (\n  Lock,\n  Redis as R,\n)\nR().lock('a')", "absent"},
+		{"a.py", "import os, redis.asyncio as kv\nkv.Redis().lock('a')", "absent"},
+		{"a.py", "from .redis import Redis\nRedis().lock('a')", "unsure"},
+		{"a.py", "import redis\nraise A from redis\nl = (await redis.Redis()).lock('a')", "absent"},
+		{"a.py", "import redis\nr = None\nr = redis.Redis()\nr.lock('a')", "absent"},
+		{"a.py", "import redis\nr = redis.Redis()\nf(r=other)\nr.lock('a')", "absent"},
+		{"a.py", "import redis\nr = redis.Redis()\nfor r in all: pass\nr.lock('a')", "unsure"},
+		{"a.py", "import redis\nr = redis.Redis()\nwith f() as r: pass\nr.lock('a')", "unsure"},
+		{"a.py", "import redis\nr = redis.Redis()\nother.r = Fake()\nr.lock('a')", "absent"},
+		{"a.py", "import redis\nr = [redis.Redis()]\nr.lock('a')", "unsure"},
+		{"a.py", "import redis\nclass A:\n    r = redis.Redis()\n    def f(self):\n        self.r.lock('a')", "absent"},
+		{"a.py", "import redis\nclass A:\n    def g(self):\n        r = redis.Redis()\n    def f(self):\n        self.r.lock('a')", "unsure"},
+		{"a.py", "import redis\nother.r = redis.Redis()\nself.r.lock('a')", "unsure"},
+		{"a.go", "import (\n\t\"fmt\"\n\trs \"github.com/go-redsync/redsync/v4\"\n)\nvar m = rs.New(p).NewMutex(a)", "absent"},
+		{"a.go", redsync + "func f(redsync *redsync.Redsync) {\n\tredsync.NewMutex(a).Lock()\n}", "absent"},
+		{"a.go", redsync + "func f(rs Other) {\n\trs.NewMutex(a).Lock()\n}", "unsure"},
+		{"a.go", redsync + "func g(rs *redsync.Redsync) {}\nfunc f() {\n\ts.rs.NewMutex(a).Lock()\n}", "unsure"},
+		{"a.php", facade + "Cache as C;\nC::lock('a')->get();", "absent"},
+		{"a.php", facade + "{DB, Cache as C};\nC::lock('a')->get();", "absent"},
+		{"a.js", "const Redis = require('ioredis')\nnew Redis().setnx(k, t)", "absent"},
+		{"a.js", "import {Redis as R} from 'ioredis'\nconst r = new R()\nr?.setnx(k, t)", "absent"},
+		{"a.js", "import {Redis as R} from 'ioredis'\nnew Redis().setnx(k, t)", "unsure"},
+		{"a.ts", "import Redis from 'ioredis'\nclass A {\n  constructor(private r: Redis) {}\n  f() { this.r!.setnx(k, t) }\n}", "absent"},
+		{"a.ts", "import Redis from 'ioredis'\nconst o = {r: Redis}\nr.setnx(k, t)", "unsure"},
+		{"a.kt", "import org.redisson.api.RLock as L\nfun f(l: L) { l.lock() }", "absent"},
+		{"a.js", "import 'redlock'\nredlock.acquire(a, {b: 1})\nredlock.acquire(a, async function() {})\nredlock.acquire(a, ...b)\nredlock.acquire(a, b = 1)", "hidden"},
+	})
+}
+
+func TestUsesOfLockObject(t *testing.T) {
+	const (
+		python = "import redis\nr = redis.Redis()\ndef f():\n    "
+		java   = "import org.redisson.api.*;\nvoid f() {\n  "
+	)
+	checkLocks(t, []sample{
+		{"a.py", python + "l = r.lock('a')\n    l = r.lock('b')\n    l.locked()", ""},
+		{"a.py", python + "l = r.lock('a', 5)\n    l = r.lock('b', 6)\n    l.timeout = 2", "5, 6, unread"},
+		{"a.py", python + "l = r.lock('a', 5)\n    l.acquire(l.timeout)", "5"},
+		{"a.py", python + "if l: l.acquire()\n    l = r.lock('a')\n    l.locked()", "absent"},
+		{"a.py", python + "l.acquire()\ndef g():\n    l = r.lock('a')\n    l.locked()", ""},
+		{"a.py", python + "l = r.lock('a')\n    other.l.acquire()\n    l.locked()", ""},
+		{"a.py", python + "if a: pass\n    else: l = r.lock('a')\n    l.locked()", ""},
+		{"a.py", python + "g(l=r.lock('a'))\n    l.locked()", "absent"},
+		{"a.py", python + "l = r.lock('a') or b\n    l.locked()", "absent"},
+		{"a.py", python + "self.timeout = 5\n    r.lock('a').acquire()", "absent"},
+		{"a.py", python + "r.lock('a').acquire()\n    g('expire')\n    expire(1)", "absent"},
+		{"a.go", "import \"github.com/go-redsync/redsync/v4\"\nfunc f(rs *redsync.Redsync) {\n\tm = rs.NewMutex(a)\n\tm.Unlock()\n}", "absent"},
+		{"a.go", "import \"github.com/go-redsync/redsync/v4\"\nfunc f(rs *redsync.Redsync) {\n\tm := rs.NewMutex(a)\n\tm.Unlock()\n}", ""},
+		{"A.java", java + "RLock l = c.getLock(a);\n  run(l);\n}", "unread"},
+		{"A.java", java + "RLock l = c.getLock(a);\n  log.info(l);\n  run(o.l, l + 1);\n}", ""},
+		{"A.java", java + "this.l = c.getLock(a);\n  run(this.l);\n}", ""},
+		{"A.java", java + "run(getLock(a), c.getLock, channel.getChannel().getLock(a));\n}", ""},
+		{"A.java", "void f() {\n  run(c.getLock(a));\n}", ""},
+		{"a.rb", "m.lock 'a', 5\nm.lock 'a'\nm.lock\nb, c = 1, 2", "unread"},
+	})
+}
+
+func TestArithmeticInLease(t *testing.T) {
+	acquire := func(lease, want string) sample { return sample{"a.js", "redlock.acquire(keys, " + lease + ")", want} }
+	checkLocks(t, []sample{
+		acquire("9 - 2 - 3 + 1", "5"),
+		acquire("5 - 5", "computed"),
+		acquire("5 +", "computed"),
+		acquire("(1) (2) + 5", "computed"),
+		acquire("9007199254740992 - 1", "9007199254740991"),
+		acquire("9007199254740993 - 1", "computed"),
+		acquire("5"+strings.Repeat(" + 1", 18), "23"),
+		acquire("5"+strings.Repeat(" + 1", 25), "computed"),
+		{"a.py", "T = 5\nfrom local import *\nr.lock('a', T + 1)", "computed"},
+		{"a.rb", "m.lock('a', 5.seconds + 1)", "computed"},
+	})
+}

@@ -1,0 +1,46 @@
+package configfile
+
+import "testing"
+
+// A name stands for a value only if the file assigns it once, and nothing else can bind it.
+func TestNamesThatStandForValue(t *testing.T) {
+	const constant, variable, computed = "2:5", "2:5 default", "2: computed"
+	checkSamples(t, []sample{
+		{"a.java", "private final static long t = 5;\nf(ttl = t);", constant},
+		{"a.java", "final int a = 1; long t = 5;\nf(ttl = t);", variable},
+		{"a.java", "final long t = 5;\nrun(t -> f(ttl = t));", computed},
+		{"a.java", "final long T = 5;\nif (a) { f(ttl = T); }", constant},
+		{"a.java", "final long t = 5;\nif (t > 1) { f(ttl = t); }", constant},
+		{"a.java", "final long t = 5;\nvoid g(int a, long t) { f(ttl = t); }", computed},
+		{"a.java", "final long T = 5;\nfor (long T : all) f(ttl = T);", computed},
+		{"a.cs", "int t = 5; Load(out t);\nF(ttl: t);", computed},
+		{"a.kt", "val T = 5\nfun g(vararg T: Int) { f(ttl = T) }", computed},
+		{"a.go", "var (t = 5)\nvar c = C{TTL: t}", variable},
+		{"a.go", "const (t = 5)\nvar c = C{TTL: t}", constant},
+		{"a.go", "t := 5; f(a&t)\nc := C{TTL: t}", constant},
+		{"a.go", "t := 5; t, a, b = f()\nc := C{TTL: t}", computed},
+		{"a.go", "t := 5; f(t, a)\nc := C{TTL: t}", constant},
+		{"a.js", "const t = 5; [a, t] = f()\nf({ttl: t})", computed},
+		{"a.js", "const t = 5; g([a, t]); g({t, a})\nf({ttl: t})", constant},
+		{"a.js", "const T = 5\nconst g = ({a: T}) => f({ttl: T})", "2:5"},
+		{"a.js", "const T = 5\nconst g = (a, {b, T}) => f({ttl: T})", computed},
+		{"a.js", "const T = 5\nif (a) { g(T); h(b, {T}); f({ttl: T}) }", constant},
+		{"a.js", "const T = 5\nx = a ? g(T) : f({ttl: T})", constant},
+		{"a.js", "const t = 5\nfunction g(a = t, b = o.t) { f({ttl: t}) }", constant},
+		{"a.js", "function g() { const t = 5\nf({ttl: t}) }", constant},
+		{"a.js", "function g() { const T = 5 }\nf({ttl: T})", constant},
+		{"a.js", "\nf({ttl: t}); function g() { const t = 5 }", computed},
+		{"a.js", "o.T = 5\nf({ttl: T})", computed},
+		{"a.js", "this.T = 5\nf({ttl: this.T})", constant},
+		{"a.js", "const T = 5\nf({ttl: a ? b : T})", computed},
+		{"a.py", "T = 5\ndef g(*T): f(ttl=T)", computed},
+		{"a.py", "T = 5\ndef g(a=2 * T): f(ttl=T)", constant},
+		{"a.py", "T = 5\nfor (a, *T) in b: f(ttl=T)", computed},
+		{"a.py", "T = 5\nwith g() as T: f(ttl=T)", computed},
+		{"a.py", "T = 5\nf(ttl=T)\nT, a = g()", computed},
+		{"a.py", "T = 5\nf(g(T, a=1), ttl=T)", constant},
+		{"a.rb", "t = 5\nall.each { |t| f(ttl: t) }", computed},
+		{"a.rb", "t = 5\nall.each { |t, a| f(ttl: t) }", computed},
+		{"a.php", "<?php other('T', 5);\nf(ttl: T);", computed},
+	})
+}

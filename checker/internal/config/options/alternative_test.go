@@ -1,0 +1,77 @@
+package options
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report"
+)
+
+// A SAFE must hold for each value that the program may get. An unknown one allows no SAFE.
+func TestAlternativesOfDoubtfulValues(t *testing.T) {
+	const k8s, none = "k8s-lease", " | alternatives: none."
+	const patch = "- {op: remove, path: /spec/template/spec/containers/0/args}"
+	base := deployment("a", "{name: m, args: [--lease-duration=70s]}")
+	rust := func(text, want string) scenario {
+		return one("bullmq", "a.rs", text, "?a.rs: lockcheck does not know Rust"+want)
+	}
+	checkAll(t,
+		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s, retryPeriod: 4s}", "?a.yml:2: | alternatives: --retry-period 4s."),
+		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s, retryPeriod: 4s}\ncron: {retryPeriod: 4s}", "?a.yml:2: | alternatives: --retry-period 4s."),
+		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s}", "?a.yml:1: | alternatives: --lease-duration 70s; --retry-period 4s."),
+		one("pg-advisory", "a.yml", "a: {tcp_keepalives_idle: 5}\nb: {tcp_keepalives_idle: 5, idle_session_timeout: 9000}", "? | alternatives: --tcp-keepalives-idle 5s."),
+		two(k8s, ".yml", base, patch, "?b.yml:1: | alternatives: unknown."),
+		two(k8s, ".yml", base, patch, "--lease-duration 9s"+none).with("--lease-duration=9s"),
+		two(k8s, ".yml", base, "patchesStrategicMerge:\n- |\n  spec: {template: {spec: {containers: [{name: m, args: []}]}}}\n", "?b.yml: | alternatives: unknown."),
+		two(k8s, ".yml", "args: [--lease-duration=70s]", "- {op: remove, path: /args}", "--lease-duration 70s"+none),
+
+		// In an unknown language, what follows the start of a comment may be part of it.
+		rust("let lock_duration = 9000;", none),
+		rust("let lock_duration = 9000;\nlet s = [[0]];", none),
+		rust("let s = [[0]]; let lock_duration = 9000;", " | alternatives: default."),
+		rust("let lock_renew_time = 100;\nlet s = [[0]];\nlet lock_duration = 9000;", " | alternatives: --renew 100ms."),
+		rust("let s = [[0]];\nlet lock_renew_time = 100;\nlet lock_duration = 9000;", " | alternatives: --ttl 9s; default; --renew 100ms."),
+		rust("let s = [[0]];\nlet lock_duration = 9000;", none).with("--ttl=9s"),
+		one("bullmq", "a.rs#L2", "let s = [[0]];\nlet lock_duration = 9000;", "?a.rs:"+none),
+		rust("let s = [[0]];", none).and("b.yml", "\nlockDuration: 9000"),
+	)
+}
+
+// --ttl replaces every lease, but --lockWatchdogTimeout only the default.
+func TestFlagsForSeveralLocks(t *testing.T) {
+	const (
+		none    = " | alternatives: none."
+		mixed   = "RLock l;\nl.lock(600, SECONDS);\nl.lock();\n"
+		watched = "--lockWatchdogTimeout=9000"
+	)
+	checkAll(t,
+		redisPy("r.lock('a', 9)\nr.lock('b', 5)\nr.lock('c', f())", "--ttl 7s | !caveat"+none).with("--ttl=7s"),
+		redisPy("r.lock('a', 9)\nr.lock('b', **options)", "--ttl 7s | !caveat"+none).with("--ttl=7s"),
+		redisPy("r.lock('a', 9)\napp_lock('b', timeout=2)", "--ttl 7s | !caveat"+none).with("--ttl=7s"),
+		redisPy(pythonClient+"r.lock('a')", "?a.py:3: this lock never expires | --ttl 7s;"+none).with("--ttl=7s"),
+		redisson(mixed, "?A.java:4: | \n--renewal off --ttl 7s; | alternatives: --ttl 7s instead.").with("--ttl=7s"),
+		redisson(mixed, "?A.java:3: | \n--ttl 9s; | alternatives: --renewal off --ttl 600s instead.").with(watched),
+		redisson(mixed+"l.lock(f(), SECONDS);", "?A.java:3: | A.java:5: this lock has a lease that lockcheck cannot compute | 600s instead.").with(watched),
+		redisson("RLock l;\nl.lock(600, SECONDS);", "--renewal off --ttl 9s"+none).with(watched),
+		redisson("RLock l;\nl.lock(-1, SECONDS);", "--ttl 9s | !caveat"+none).with(watched),
+		redisson("RLock l;\nl.lock();\nwithLock(leaseTime = \"2s\");", "?A.java:4: | \n--ttl 9s; | alternatives: --renewal off --ttl 2s instead.").with(watched),
+	)
+}
+
+func TestAlternativeNamesItsLock(t *testing.T) {
+	s := redisson("RLock l;\nl.lock(600, SECONDS);\nl.lock();", "")
+	settings, err := s.read([]string{s.args, "--lockWatchdogTimeout=9000"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	other := settings.Alternatives()[0]
+	if sources := other.Instead.Sources; len(sources) != 1 || sources[0].Line != 3 || other.Instead.Subject != "A.java:3: this lock has a lease of 600s" {
+		t.Errorf("got %+v", other.Instead)
+	}
+	for _, c := range settings.Caveats {
+		caveat := report.Caveat{Text: c.Text}
+		if other.Owns(caveat) != strings.HasPrefix(c.Text, "A.java:3") || new(Alternative).Owns(caveat) {
+			t.Errorf("wrong owner of %q", c.Text)
+		}
+	}
+}
