@@ -140,3 +140,25 @@ func TestPrecedence(t *testing.T) {
 		s.check(t)
 	}
 }
+
+func TestVariables(t *testing.T) {
+	const k8s, unresolved = "k8s-lease", "a.yml:1: | unresolved placeholder"
+	yaml := func(text, want string) scenario { return one(k8s, "a.yml", text, want) }
+	checkAll(t,
+		yaml("leaseDuration: ${t:5s}\nt: 9s", "--lease-duration 9s"),
+		yaml("leaseDuration: ${t:5s}\ncache: {t: 9s}", "--lease-duration 5s"),
+		yaml("leaseDuration: ${t:5s}\nt: {a: 9s}", "--lease-duration 5s"),
+		yaml("leaseDuration: ${T:5s}\nnote: try T=9s", "--lease-duration 5s"),
+		yaml("leaseDuration: ${T:5s}\nenv: {T: 9s}", "--lease-duration 9s"),
+		yaml("leaseDuration: ${APP_T:5s}\nx: {app: {t: 9s}}", "--lease-duration 9s"),
+		yaml("leaseDuration: ${T:5s}\nenv: {T: '${T}'}", "--lease-duration 5s"),
+		yaml("leaseDuration: ${T:5s}\nenv: {T: '${U}'}", unresolved),
+		yaml("leaseDuration: ${T:5s}\na: {T: 9s}\nb: {T: 9s}", "--lease-duration 9s"),
+		yaml("leaseDuration: ${T:5s}\na: {T: 9s}\nb: {T: 8s}", unresolved),
+		yaml("leaseDuration: ${T:5s}", unresolved).and("b.py", "T = '9s'"),
+		yaml(service("command: --lease-duration=${T:-5s}\nT: 9s"), "--lease-duration 5s"),
+		yaml(service("command: --lease-duration=${T:-5s}"), "--lease-duration 5s").and("b.ini", "[a]\nT=9s"),
+		yaml(service("command: --lease-duration=${T:-5s}"), "--lease-duration 5s").and(".env", "t=9s"),
+		yaml(deployment("a", "{name: m, args: [--lease-duration=$(T)]}")+"---\n"+configMap("T: 9s"), "--lease-duration 9s"),
+	)
+}

@@ -452,3 +452,29 @@ func TestUnreadGoFlags(t *testing.T) {
 		s.check(t)
 	}
 }
+
+// A value with the lease's name stays out of the check only if no lock can get it.
+func TestValuesBesideLockCalls(t *testing.T) {
+	const unused, fileLock = "LOCK_TIMEOUT = 2\n", "import filelock\nfilelock.FileLock(p, timeout=2)\n"
+	checkAll(t,
+		redisPy(unused+"r.lock('a', 9)", "?a.py:1: | may be the lease | alternatives: --ttl 2s."),
+		redisPy(unused+"r.lock('a', 9)", "?a.py:1: | alternatives: --ttl 2s.").pinned("read LOCK_TIMEOUT", "read r.lock.timeout"),
+		redisPy(unused+"r.lock('a', **options)", "?a.py:2:"+hidden+" | \n--ttl 2s;"),
+		redisPy(pythonClient+unused+"l = r.lock('a')\nl.timeout = f()", "?a.py:4: | line 5 may set one | \n--ttl 2s;"),
+		redisPy(pythonClient+unused+"r.lock('a')", "a.py:4:"+never).pinned("read LOCK_TIMEOUT"),
+		redisPy(unused+"r.lock('a')", "?a.py:2: | \n--ttl 2s;").pinned("read LOCK_TIMEOUT"),
+		redisPy(fileLock+"r.lock('a', **options)", "a.py:3:"+hidden),
+		redisPy(fileLock+"r.lock('a', **options)", "?a.py:3: | \n--ttl 2s;").pinned("read filelock.FileLock.timeout"),
+		redisPy(fileLock+"r.lock('a', 9)", "--ttl 9s | alternatives: none.").pinned("read filelock.FileLock.timeout", "read r.lock.timeout"),
+		redisPy(unused+"r.lock('a', 9)\nprint(LOCK_TIMEOUT)", "--ttl 9s | alternatives: none."),
+		redisPy(unused+"r.lock('a', 9)\nr.lock(LOCK_TIMEOUT, 9)", "--ttl 9s | alternatives: none."),
+		one("redis-py", "a.py#L1", "r.lock('a', 9)\napp_lock('b', timeout=2)", "--ttl 9s | alternatives: none."),
+		redisPy("r.lock('a', 9)", "b.yml:1: | conflicts").and("b.yml", "lock_timeout: 2"),
+		redisPy("lock = r.lock('a', 9)\nlock.extend(5)", "--ttl 9s | a.py:2 may renew the lock"),
+		redisPy("lock = r.lock('a', 9)\nitems.extend(b)", "--ttl 9s | !may renew"),
+		redisPy("lock = r.lock('a', 9)\nlock.extend(5)", "--renewal checked --ttl 9s | !may renew").with("--renewal=checked"),
+		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "a.py:2: set.ex is computed | 'a.py#L1'"),
+		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "?a.py:2: | cannot compute | \n--ttl 9s;").and("b.yml", "EX: 9"),
+		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, **o)", "--ttl 5s | !caveat").with("--ttl=5s"),
+	)
+}

@@ -62,3 +62,27 @@ func TestOverlayDoesNotLoseSilently(t *testing.T) {
 		s.check(t)
 	}
 }
+
+func TestOverlayThatChangesNothingIsAccepted(t *testing.T) {
+	const k8s, lease = "k8s-lease", "--lease-duration 70s"
+	selected := func(overlay, want string) scenario {
+		return one(k8s, "a.yml#api.election", "api: {election: {leaseDuration: 70s}}", want).and("b.yml#api.election", overlay)
+	}
+	const elected = "e: {leaseDuration: 70s}\nargs: [--leader-elect]"
+	checkAll(t,
+		selected("api: {extraArgs: [--leader-elect]}", lease),
+		selected("api: {extraArgs: [--leader-elect=false]}", "b.yml:1: | select it too"),
+		selected("api: {extraArgs: [--lease-duration=20s]}", lease).with("--lease-duration=70s"),
+		selected("api: {leaseDuration: null}", lease+" | !outside"),
+		selected("web: {extraArgs: [--retry-period=9s]}", lease),
+		one(k8s, "a.yml#api.election", "api: {election: {leaseDuration: 70s}, extraArgs: [--lease-duration=20s]}", lease),
+		two(k8s, ".yml", "e: {leaseDuration: 60s}", "e:", lease).with("--lease-duration=70s"),
+		two(k8s, ".yml", "args: [--lease-duration=60s]", "args:", " | so the default applies"),
+		two(k8s, ".yml", elected, "args: []", "b.yml:1: args drops leader-elect"),
+		two(k8s, ".yml", elected, "args: []", lease).with("--leader-elect=true"),
+		two(k8s, ".yml", "e: {leaseDuration: 70s}\nargs: [--leader-elect=false]", "args: []", lease),
+		two(k8s, ".yml", "e: {leaseDuration: 70s}", "e: {retryPeriod: null}", lease),
+		two(k8s, ".yml", "e: {leaseDuration: 70s}", "e: {leaseDuration: {a: 1}}", lease),
+		one(k8s, "a.yml", "leaseDuration: 70s", "b.sh:1: | conflicts").and("b.sh", "leaseDuration=9s"),
+	)
+}

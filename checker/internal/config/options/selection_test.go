@@ -152,3 +152,38 @@ func suggestions(err error) [][]string {
 	}
 	return nil
 }
+
+func TestWhatASelectionLeavesOut(t *testing.T) {
+	const k8s, lease = "k8s-lease", "--lease-duration 60s"
+	const twoLocks = "private RLock l;\nvoid a() {\n  l.lock();\n}\nvoid b() {\n  l.lock(9, SECONDS);\n}"
+	const sameImage = "services:\n  a: {image: p, environment: [PATRONI_TTL=50]}\n  b: {image: p}\n  c: {image: p, environment: [PATRONI_TTL=40]}"
+	const dev = "\n---\nspring.profiles: dev\n"
+	checkAll(t,
+		one(k8s, "a.yml#x", deployment("a", "{name: m, args: [--lease-duration=60s]}"), "a.yml#x: no key | the options are in Deployment/a"),
+		one(k8s, "a.yml#x", "leaseDuration: 60s\nretryPeriod: 1s", "a.yml#x: no key | !the options are in"),
+		one(k8s, "a.yml#web", "web: {leaseDuration: 60s}", "b.yml#api: no key").and("b.yml#api", "web: {port: 1}"),
+		one(k8s, "a.yml#L1", "port: 1", "a.yml#L1: line 1 sets no option").and("b.yml", "leaseDuration: 60s"),
+		one(k8s, "a.yml#e.leaseDuration", "e: {leaseDuration: 60s, retryPeriod: 5s}\nf: {renewDeadline: 9s}", lease+" --retry-period 5s"),
+		one(k8s, "a.yml#L2", "a:\n  leaseDuration: 60s\n  retryPeriod: 5s\nb: {leaseDuration: 9s, renewDeadline: 1s}", lease+" --retry-period 5s"),
+		one(k8s, "a.env#WEB", "WEB_LEASE_DURATION=60s\nWEB=1\nWEBS_RETRY_PERIOD=1s", lease),
+		one(k8s, "a.yml#web", "webLeaseDuration: 60s\nwebhookRetryPeriod: 1s\nWEBRenewDeadline: 1s", lease),
+		one(k8s, "a.go#LeaseDuration", "const LeaseDuration = time.Minute\nvar c = C{LeaderElection: true}", "--lease-duration 1m"),
+		one("symfony", "a.yml#report", "report: {cache_ttl: 900}", "a.yml#report: no option found"),
+		one("redisson", "A.java#a", twoLocks, "A.java:3: the lock in a has no leaseTime"),
+		one("redisson", "A.java#L3", twoLocks, "--ttl 5s | not selected: A.java:6 (b)").and("b.yml", "lockWatchdogTimeout: 5000"),
+		one("redisson", "A.java#b", twoLocks, "--renewal off --ttl 9s | not selected: A.java:3 (a)"),
+		one("patroni", "a.yml#services.a", sameImage, "--ttl 50s | alternatives: none."),
+		redisPy("r.lock('a', 9); r.lock('b', 5)", "?a.py:1: | --ttl 5s; | !#L1"),
+
+		// Profiles need to agree only on what changes the check.
+		one("redisson", "a.yml", profiles, "--ttl 5s").with("--ttl=5s"),
+		one("redisson", "a.yml#prod", "spring.profiles.include: ${MORE}\n"+profiles, "--ttl 5s").with("--ttl=5s"),
+		one(k8s, "a.yml", "leaseDuration: 60s"+dev+"leaderElect: true", lease),
+		one(k8s, "a.yml", "leaseDuration: 60s"+dev+"leaderElect: false", "a.yml:4: | every profile"),
+		one(k8s, "a.yml", "leaseDuration: 60s"+dev+"leaseDuratoin: 9s\nretryPeriood: 9s", "a.yml:5: retryPeriood resembles"),
+		one("shedlock-redis", "a.yml", "lockAtMostFor: 9s"+dev+"lockAtLeastFor: 1s", "--ttl 9s"),
+		one("bullmq", "a.yml", "lockDuration: 9000"+dev+"stalledInterval: 1000", "a.yml:4: | every profile"),
+		one("bullmq", "a.yml", "lockDuration: 9000"+dev+"skipStalledCheck: true", "a.yml:4: | every profile"),
+		one("redisson", "a.yml#dev", "spring.profiles: dev\nlockWatchdogTimeout: 1000\n---\nlockWatchdogTimeout: 9000", "a.yml:4: | conflicts"),
+	)
+}
