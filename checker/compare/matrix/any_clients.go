@@ -30,7 +30,7 @@ func (t *Table) needsProof(s setting) bool {
 func (t *Table) applyAnyClients(s setting) error {
 	t.req.InTable = true
 	t.req.TableStates = t.req.MaxStates
-	t.req.GatesLiveness = t.req.Baseline || t.req.Expect != "" && t.req.Expect != report.NoDataLoss
+	t.req.GatesLiveness = t.req.gatesLiveness()
 	return t.apply(s, func(c *column) error {
 		if c.NeedsProof(s.flag, s.value) {
 			c.params[s.flag] = s.value
@@ -68,7 +68,7 @@ func (t *Table) markUnprovedHarms() {
 func (t *Table) markInapplicable(r *row) {
 	isUnproved := func(c *cell) bool { return c.Verdict == checker.Incomplete.String() }
 	showsLackOfProof := slices.ContainsFunc(r.cells, func(c *cell) bool { return c.Faults == "none" && isUnproved(c) })
-	if !showsLackOfProof || t.req.Expect != "" || t.req.Baseline {
+	if !showsLackOfProof || t.req.isGate() {
 		return
 	}
 	for _, c := range r.cells {

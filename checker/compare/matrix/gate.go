@@ -8,6 +8,25 @@ import (
 	"lockcheck/checker/report"
 )
 
+// isGate reports whether the cells are held to an expectation or a baseline, or will become one.
+// It knows nothing of --fail-on, which is an option of the batch.
+func (r Request) isGate() bool { return r.hasExpectation() || r.Baseline }
+
+// hasExpectation reports whether --expect says what each cell must be.
+func (r Request) hasExpectation() bool { return r.Expect != "" }
+
+// onlyStores reports whether the cells become a baseline, and are held to nothing in this run.
+func (r Request) onlyStores() bool { return r.Baseline && r.Stored == nil && !r.hasExpectation() }
+
+// gatesHarm reports whether the exit status depends on what an UNSAFE cell violates.
+func (r Request) gatesHarm() bool { return r.Baseline || r.Expect == report.NoDataLoss }
+
+// gatesLiveness reports whether the exit status depends on whether a lock can get stuck.
+func (r Request) gatesLiveness() bool {
+	expectsVerdict := r.hasExpectation() && r.Expect != report.NoDataLoss
+	return r.Baseline || expectsVerdict
+}
+
 // judge compares a cell with what the user expects, once all evidence is in. It first marks a
 // result that does not answer the request, so that such a result cannot pass.
 func (c *cell) judge() {
@@ -43,7 +62,7 @@ func (c *cell) mayNeedLongerFault() bool {
 }
 
 // gate compares the judged cells with the baseline, and explains each failure in a note. It sets
-// t.Gate if the table has an expectation, a baseline or a failure.
+// t.Gate if the table has an expectation, a stored baseline or a failure.
 func (t *Table) gate(comparison *report.Comparison) {
 	// Count before the baseline adds its own differences.
 	var failures []string
@@ -57,7 +76,7 @@ func (t *Table) gate(comparison *report.Comparison) {
 	if t.req.Stored != nil {
 		t.req.Stored.CompareTable(&t.Matrix, comparison)
 	}
-	if t.isGate() && comparison.Tally().Differ == 0 {
+	if t.req.isGate() && comparison.Tally().Differ == 0 {
 		comparison.Checks = append(comparison.Checks, t.uncheckedModels()...)
 	}
 	for i := range comparison.Checks {
@@ -65,10 +84,10 @@ func (t *Table) gate(comparison *report.Comparison) {
 	}
 
 	t.Failed = failures != nil
-	gated := t.req.Expect != "" || t.req.Stored != nil
-	if t.Failed || gated {
+	hasOutcome := t.req.isGate() && !t.req.onlyStores()
+	if t.Failed || hasOutcome {
 		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures, Hint: t.gatingTheRest(), FailsAfterUpdate: failsAfterUpdate}
-	} else if hint := t.gatingTheRest(); t.req.Baseline && hint != "" { // it cannot be stored
+	} else if hint := t.gatingTheRest(); t.req.onlyStores() && hint != "" { // it cannot be stored
 		t.Notes = append(t.Notes, hint)
 	}
 }

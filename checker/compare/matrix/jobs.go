@@ -34,7 +34,7 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 	}
 	if b := t.req.Stored; b != nil && !b.HasSlowWork() {
 		t.noteMissingRow(report.SlowWork)
-		if t.req.Expect == "" { // nothing would gate the cell
+		if !t.req.hasExpectation() { // nothing would gate the cell
 			return nil
 		}
 	}

@@ -34,7 +34,7 @@ type Request struct {
 	GoModels  map[string]suite.GoModel // those of the Protocols that are written in Go
 	Expect    string                   // the verdict that every cell should have, [report.NoDataLoss], or empty
 	Baseline  bool                     // the cells are stored in a baseline, or compared with one
-	Stored    *report.Baseline         // the one to compare with, or nil
+	Stored    *report.Baseline         // the one to compare with, or nil; it needs Baseline
 	Full      bool                     // default numbers of nodes, and every guard for every protocol
 	// ReadTimeout limits the time for reading config files.
 	ReadTimeout time.Duration
@@ -236,7 +236,7 @@ func (t *Table) addRow(target *column, guard string) error {
 	if reduced {
 		params[nodes.Flag] = strconv.Itoa(smallCluster)
 	}
-	sets, mayBeEmpty := t.faults.of(target.FaultKindsWith(params)), t.Selected && t.req.Expect == ""
+	sets, mayBeEmpty := t.faults.of(target.FaultKindsWith(params)), t.Selected && !t.req.hasExpectation()
 	switch refusal, lacksTime := t.refusesLease(target), t.req.Timed && !target.hasDurations(); {
 	case len(sets) == 0 && !mayBeEmpty:
 		return fmt.Errorf("%s does not model %s", target.Name, t.req.Faults)

@@ -8,9 +8,6 @@ import (
 	"lockcheck/checker/report"
 )
 
-// isGate reports whether the cells are held to an expectation or a baseline, or will become one.
-func (t *Table) isGate() bool { return t.req.Expect != "" || t.req.Baseline || t.req.Stored != nil }
-
 // uncheckedModels returns an undecided check for each model of the user's that has no cell. No edit
 // to such a model could fail a gate, so the gate must not pass.
 func (t *Table) uncheckedModels() (checks []report.Compared) {
