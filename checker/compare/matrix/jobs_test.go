@@ -4,9 +4,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
@@ -50,7 +52,6 @@ func TestJobThatReadsHasAllFaultsOfItsTable(t *testing.T) {
 }
 
 func TestOnlyASafeThatNeedsTheDefaultJobIsMarked(t *testing.T) {
-	type params = map[string]string
 	for _, c := range []struct {
 		first, second, pause string
 		params               params
@@ -86,6 +87,102 @@ func TestTryingALongJobLeavesTheCellsAsTheyWere(t *testing.T) {
 	for _, c := range ttl.faultCells() {
 		if job := c.request.Request.Params[ttl.column.workFlag()]; job != "" {
 			t.Errorf("the cell %s has a job of %s", c.Faults, job)
+		}
+	}
+}
+
+func TestWhenATableHasACellForSlowWork(t *testing.T) {
+	t.Chdir(t.TempDir())
+	works := modelFile(t, "works", withLease+withWork, "pause")
+	older := &report.Baseline{}
+	newer := &report.Baseline{Checks: []report.BaselineCheck{{Name: rowOf(works).CheckName(report.SlowWork)}}}
+	for name, c := range map[string]struct {
+		protocol    string
+		req         Request
+		cell, noted bool
+	}{
+		"a whole untimed table": {works, Request{}, true, false},
+		"listed faults":         {works, tableOf("pause"), false, false},
+		"a timed table":         {works, Request{Request: verify.Request{Timed: true}}, false, false},
+		"the work is given":     {works, Request{Request: verify.Request{Params: params{"work": "1s"}}}, false, false},
+		"no work":               {modelFile(t, "idle", withLease), Request{}, false, false},
+		"no lease":              {modelFile(t, "endless", withWork), Request{}, false, false},
+		"the model refuses it":  {modelFile(t, "strict", withLease+withWork+"--! requires WORK < TTL \"it must fit\"\n"), Request{}, false, false},
+		"a baseline has it":     {works, Request{Baseline: true, Stored: newer}, true, false},
+		"a baseline lacks it":   {works, Request{Baseline: true, Stored: older}, false, true},
+		"--expect gates it":     {works, Request{Baseline: true, Stored: older, Expect: "safe"}, true, true},
+	} {
+		c.req.Protocols = []string{c.protocol}
+		table := layOut(t, c.req)
+		if (table.Rows[0].SlowWork != nil) != c.cell || hasNote(table, "no row for slow work") != c.noted {
+			t.Errorf("%s: got %+v and the notes %q", name, table.Rows[0].SlowWork, table.Notes)
+		}
+	}
+}
+
+func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
+	t.Chdir(t.TempDir())
+	mine := modelFile(t, "mine", withJobs+withReads, "pause")
+	other := modelFile(t, "other", withJobs, "crash")
+	storing := func(given params) Request { return Request{Baseline: true, Request: verify.Request{Params: given}} }
+	newer := &report.Baseline{Checks: []report.BaselineCheck{{Name: rowOf(mine).CheckName(report.ReadingWork)}}}
+	const fenced, plain = "--faults all --workload rmw --reads fenced", "--faults all --workload rmw"
+	for name, c := range map[string]struct {
+		protocol string
+		req      Request
+		added    string // empty if there is no such cell
+	}{
+		"a user's model":        {mine, storing(nil), fenced},
+		"it cannot fence reads": {other, storing(nil), plain},
+		"the reads are given":   {mine, storing(params{"reads": "plain"}), plain},
+		"the job is given":      {mine, storing(params{"workload": "write"}), ""},
+		"it has one job":        {modelFile(t, "bare", ""), storing(nil), ""},
+		"a library lock":        {"ttl", storing(nil), ""},
+		"no baseline":           {mine, Request{Expect: "safe"}, ""},
+		"a baseline has it":     {mine, Request{Baseline: true, Stored: newer}, fenced},
+		"a baseline lacks it":   {mine, Request{Baseline: true, Stored: &report.Baseline{}}, ""},
+	} {
+		c.req.Protocols = []string{c.protocol}
+		added, omitted := "", 0
+		if cell := layOut(t, c.req).Rows[0].ReadingWork; cell != nil {
+			added, omitted = strings.Join(cell.Flags.Added, " "), len(cell.Flags.Omitted)
+		}
+		if added != c.added || omitted > 0 {
+			t.Errorf("%s: it adds %q, and omits %d flags", name, added, omitted)
+		}
+	}
+
+	req := tableOf("crash", mine, other)
+	req.Baseline = true
+	if cell := layOut(t, req).Rows[0].ReadingWork; cell != nil {
+		t.Errorf("a model without the table's faults has %+v", cell)
+	}
+}
+
+func TestLongJobOutlastsTheLease(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for declarations, want := range map[string]string{withLease: "2*ttl", withWork: "24h"} {
+		if got := columnOf(t, modelFile(t, "m", declarations)).longJobTime(); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestOnlyASafeBesideAnUnsafeOutranksIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		own   *report.Compared
+		other *cell
+		want  bool
+	}{
+		"another is unsafe":      {safeResult(), cellOf("pause", lostData()), true},
+		"both are safe":          {safeResult(), cellOf("pause", safeResult()), false},
+		"under other faults":     {safeResult(), cellOf("crash", lostData()), false},
+		"it is undecided":        {incompleteResult(), cellOf("pause", lostData()), false},
+		"the fault cannot occur": {inapplicable(safeResult()), cellOf("pause", lostData()), false},
+	} {
+		own := cellOf("pause", c.own)
+		if got := namedTable(Request{}, rowOf("a", own), rowOf("b", c.other)).outranksAnother(own); got != c.want {
+			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }

@@ -78,6 +78,21 @@ func TestLibraryHasEveryProtocolAndNoLimit(t *testing.T) {
 			t.Errorf("no row for %s", want)
 		}
 	}
+	// Only the first protocol of a spec has other guards, and a blind write has none that compares.
+	for _, unwanted := range []string{"ttl-watchdog --guard seal", "ttl --guard none", "ttl --guard compare-version"} {
+		if slices.Contains(names, unwanted) {
+			t.Errorf("there is a row for %s", unwanted)
+		}
+	}
+	if hasNote(table, "Left out") || !hasNote(table, "Where one fault suffices") {
+		t.Errorf("got the notes %q", table.Notes)
+	}
+	if table.plans != nil {
+		t.Errorf("it keeps %d plans in memory", len(table.plans))
+	}
+	if !slices.Contains(table.reduced, "redlock") || slices.Contains(table.reduced[1:], table.reduced[0]) {
+		t.Errorf("these have a small cluster: %q", table.reduced)
+	}
 	for _, c := range table.Suite.Checks {
 		if c.Request.MaxStates != 0 || !c.Request.Headline {
 			t.Fatalf("%s: limits %+v", c.Name, c.Request.Limits)

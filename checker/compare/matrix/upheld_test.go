@@ -299,3 +299,155 @@ func TestCellThatWasSafeFailsWithoutAnUnlimitedSearch(t *testing.T) {
 		}
 	}
 }
+
+// watchedRow returns a row whose one cell has recorded its properties for a baseline.
+func watchedRow(result *report.Compared, stored report.BaselineCheck) *row {
+	c := cellOf("all", result)
+	c.stored = stored
+	r := rowOf("m", c)
+	namedTable(Request{Baseline: true}).recordProperties(r, c)
+	return r
+}
+
+func TestOnlyABaselineOfAUsersMurphiModelWatchesAllProperties(t *testing.T) {
+	mine, inGo := rowOf("m"), rowOf("go")
+	inGo.GoModel = true
+	for name, tt := range map[string]struct {
+		baseline bool
+		row      *row
+		result   *report.Compared
+		want     int
+	}{
+		"a user's model": {true, mine, lesserHarm(), 2},
+		"no baseline":    {false, mine, lesserHarm(), 0},
+		"no result":      {true, mine, noResult(), 0},
+		"a Go model":     {true, inGo, lesserHarm(), 0},
+		"a library lock": {true, rowIn(columnOf(t, "lease")), lesserHarm(), 0},
+	} {
+		c := cellOf("all", tt.result)
+		namedTable(Request{Baseline: tt.baseline}).recordProperties(tt.row, c)
+		if len(c.properties) != tt.want {
+			t.Errorf("%s: got %+v", name, c.properties)
+		}
+	}
+}
+
+func TestFewerRunsShowOnlyViolations(t *testing.T) {
+	for i, tt := range []struct {
+		own, found checker.PropertyResult
+		runs       report.Runs
+		want       checker.Decision
+	}{
+		{undecided(ownRule), holds(ownRule), report.SameRuns, checker.Holds},
+		{undecided(ownRule), holds(ownRule), report.FewerRuns, checker.Undecided},
+		{undecided(ownRule), violated(ownRule), report.FewerRuns, checker.Violated},
+		{undecided(ownRule), violated(twoGrants), report.SameRuns, checker.Undecided},
+		{holds(ownRule), undecided(ownRule), report.SameRuns, checker.Holds},
+	} {
+		c := watchedRow(resultOf(tt.own), report.BaselineCheck{}).cells[0]
+		c.learn(resultOf(tt.found), tt.runs)
+		if got := c.properties[0].decision; got != tt.want {
+			t.Errorf("case %d: got %v, want %v", i, got, tt.want)
+		}
+	}
+}
+
+// The figures are those of docs/internals/budgets.md.
+func TestSearchForThePropertiesBesideAViolation(t *testing.T) {
+	const noSearch = 0
+	held := report.BaselineCheck{Verdict: "unsafe", Holds: twoGrants}
+	for name, c := range map[string]struct {
+		result *report.Compared
+		stored *report.BaselineCheck // nil while the baseline is written
+		want   int64
+	}{
+		"it is stored":          {lostData(), nil, 1_000_000},
+		"it is timed":           {inZones(lostData()), nil, 100_000},
+		"all is decided":        {lesserHarm(), nil, noSearch},
+		"it has no violation":   {incompleteResult(), nil, noSearch},
+		"the property has held": {lostData(), &held, 1_000_000},
+		"the property is new":   {lostData(), &report.BaselineCheck{Constant: new("")}, 1_000_000},
+		"an older baseline":     {lostData(), &report.BaselineCheck{}, noSearch},
+	} {
+		req := Request{Baseline: true}
+		var check report.BaselineCheck
+		if c.stored != nil {
+			req.Stored, check = &report.Baseline{}, *c.stored
+		}
+		got := int64(noSearch)
+		for _, search := range queued(namedTable(req).searchOtherProperties, watchedRow(c.result, check)).suite.Checks {
+			got = search.Request.MaxStates
+		}
+		if got != c.want {
+			t.Errorf("%s: got %d, want %d", name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyAReproducibleLimitLetsABaselineOmitAProperty(t *testing.T) {
+	for name, c := range map[string]struct {
+		stored      *report.Baseline
+		further     *report.Compared
+		noted, open bool
+	}{
+		"it is decided":  {nil, resultOf(holds(twoGrants)), false, false},
+		"a limit":        {nil, lostData(), true, false},
+		"an interrupt":   {nil, interrupted(lostData()), false, true},
+		"no result":      {nil, noResult(), false, true},
+		"it is compared": {&report.Baseline{}, lostData(), false, false},
+	} {
+		table := namedTable(Request{Baseline: true, Stored: c.stored})
+		r := watchedRow(lostData(), report.BaselineCheck{Holds: twoGrants})
+		queued(table.searchOtherProperties, r).record[0](c.further)
+		if pending := r.cells[0].result.Pending; hasNote(table, "does not watch") != c.noted || (pending != "") != c.open {
+			t.Errorf("%s: got %q and the notes %q", name, pending, table.Notes)
+		}
+	}
+}
+
+func TestStoredPropertyMustBeConfirmedOrBroken(t *testing.T) {
+	twoOpen := func() *report.Compared {
+		return resultOf(violated(staleWrite), undecided(twoGrants), undecided(ownRule))
+	}
+	stored := report.BaselineCheck{Verdict: "safe", Holds: twoGrants + "," + ownRule}
+	for name, c := range map[string]struct {
+		own, further *report.Compared // further is nil if there is no such search
+		open         bool
+	}{
+		"both hold":           {twoOpen(), resultOf(holds(twoGrants), holds(ownRule)), false},
+		"one stays undecided": {twoOpen(), resultOf(holds(twoGrants), undecided(ownRule)), true},
+		"the other is broken": {twoOpen(), resultOf(violated(twoGrants), undecided(ownRule)), false},
+		"it has no violation": {resultOf(undecided(twoGrants)), nil, false},
+		"all is decided":      {resultOf(violated(staleWrite), holds(twoGrants)), nil, false},
+	} {
+		r := watchedRow(c.own, stored)
+		searches := queued(namedTable(Request{}).confirmStoredProperties, r)
+		for _, record := range searches.record {
+			record(c.further)
+		}
+		if (len(searches.record) == 1) != (c.further != nil) || (c.own.Pending != "") != c.open {
+			t.Errorf("%s: got %d searches and %q", name, len(searches.record), c.own.Pending)
+		}
+	}
+}
+
+func TestGateShowsABrokenPropertyOnlyIfThatIsItsOneFailure(t *testing.T) {
+	broken, other := report.Difference{Name: twoGrants}, report.Difference{Name: staleWrite}
+	for i, tt := range []struct {
+		differences []report.Difference
+		want        string
+	}{
+		{[]report.Difference{broken}, twoGrants},
+		{[]report.Difference{other}, staleWrite},
+		{[]report.Difference{broken, other}, staleWrite},
+	} {
+		r := watchedRow(lostData(), report.BaselineCheck{Holds: twoGrants})
+		c := r.cells[0]
+		c.learn(lesserHarm(), report.SameRuns)
+		c.result.Differences = tt.differences
+		r.explainChange(c, c.result)
+		if inGate, inTable := c.result.Report.Violation().Name, c.Check.Report.Violation().Name; inGate != tt.want || inTable != staleWrite {
+			t.Errorf("case %d: the gate shows %s, and the table %s", i, inGate, inTable)
+		}
+	}
+}

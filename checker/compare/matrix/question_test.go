@@ -1,0 +1,182 @@
+package matrix
+
+import (
+	"testing"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+)
+
+func planOf(t *testing.T, target *column, req verify.Request) *verify.Plan {
+	t.Helper()
+	plan, err := target.Plan(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
+func TestSkippedSettingIsAGapUnlessThePlanCoversIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	bare := columnOf(t, modelFile(t, "bare", "", "pause"))
+	three := columnOf(t, modelFile(t, "three", "type client: scalarset(3);\nruleset c: client do rule \"Wait\" true ==> begin end; end;\n"))
+	leased := columnOf(t, modelFile(t, "leased", withLease+withWork+withPause, "pause"))
+	given := columnOf(t, leased.Name)
+	given.params = params{"work": "1s", "max-pause": "2s"}
+	starter := columnOf(t, starterFile(t))
+	ttl, fenced := columnOf(t, "ttl"), columnOf(t, "ttl-fencing")
+	noLease, anyJob, noDurations := columnOf(t, "pg-advisory"), columnOf(t, "zkqueue"), columnOf(t, "lease")
+
+	untimed, inTime := verify.Request{}, verify.Request{Timed: true, Faults: "pause"}
+	reading := verify.Request{Params: params{"workload": "rmw"}}
+	table := &Table{columns: []*column{bare, leased}}
+	for _, c := range []struct {
+		target  *column
+		req     verify.Request
+		skipped setting
+		want    string // "timing" is a gap that pauses of any length can close
+	}{
+		{bare, untimed, setting{"nodes", "5"}, ""},
+		{bare, untimed, setting{"writes", "1"}, ""},
+		{bare, untimed, setting{"writes", "2"}, "gap"},
+		{bare, untimed, setting{"commit", "late"}, "gap"},
+		{three, untimed, setting{"clients", "2"}, ""},
+		{three, untimed, setting{"clients", "3"}, ""},
+		{three, untimed, setting{"clients", "4"}, "gap"},
+		{bare, untimed, setting{"workload", "rmw"}, "gap"},
+		{ttl, reading, setting{"workload", "rmw"}, ""},
+
+		{bare, untimed, setting{"write-timeout", "never"}, ""},
+		{fenced, untimed, setting{"write-timeout", "1s"}, ""},
+		{fenced, reading, setting{"write-timeout", "1s"}, "gap"},
+		{ttl, untimed, setting{"write-timeout", "1s"}, "gap"},
+		{starter, verify.Request{Fencing: true}, setting{"write-timeout", "1s"}, "gap"},
+
+		{ttl, inTime, setting{"hold", "overruns"}, "timing"},
+		{anyJob, inTime, setting{"hold", "overruns"}, ""},
+		{bare, untimed, setting{"job-time", "1s"}, "timing"},
+		{bare, untimed, setting{"work", "1s"}, "timing"},
+		{given, inTime, setting{"job-time", "1s"}, ""},
+		{anyJob, inTime, setting{"job-time", "1s"}, ""},
+		{noLease, inTime, setting{"ttl", "1s"}, ""},
+		{noDurations, untimed, setting{"ttl", "1s"}, "timing"},
+		{leased, inTime, setting{"ttl", "1s"}, "timing"},
+		{bare, untimed, setting{"drift", "1%"}, "timing"},
+		{bare, untimed, setting{"travel", "1s"}, "timing"},
+
+		{leased, inTime, setting{"max-pause", "2s"}, "timing"},
+		{leased, untimed, setting{"max-pause", "2s"}, ""},
+		{given, inTime, setting{"max-pause", "2s"}, ""},
+		{leased, inTime, setting{"max-delay", "2s"}, ""},
+	} {
+		target := *c.target
+		target.skipped = []setting{c.skipped}
+		got := ""
+		for _, g := range table.gaps(&target, planOf(t, &target, c.req)) {
+			got = "gap"
+			if g.timing {
+				got = "timing"
+			}
+		}
+		if got != c.want {
+			t.Errorf("%s, timed %t, without %s: got %q, want %q", target.Name, c.req.Timed, c.skipped, got, c.want)
+		}
+	}
+}
+
+func TestWriteTimeoutMattersWithoutADelayIfARoundTripTakesAsLong(t *testing.T) {
+	for _, c := range []struct {
+		travel, timeout string
+		want            bool
+	}{
+		{"", "ttl/3", false},
+		{"0s", "0s", false},
+		{"1s", "2001ms", false},
+		{"1s", "2s", true},
+		{"1s", "ttl/3", true},
+		{"ttl/3", "1h", true},
+	} {
+		table := namedTable(Request{Request: verify.Request{Params: params{"travel": c.travel}}})
+		if got := table.latencyReaches(c.timeout); got != c.want {
+			t.Errorf("%+v: got %t", c, got)
+		}
+	}
+}
+
+func TestGapAffectsOnlyCellsWithItsFaults(t *testing.T) {
+	for faults, want := range map[string]bool{"all": true, "default": true, "crash, Delay=1": true, "crash": false, "none": false} {
+		if got := (gap{faults: []string{"delay"}}).affects(faults); got != want || !(gap{}).affects(faults) {
+			t.Errorf("%s: got %t", faults, got)
+		}
+	}
+}
+
+func TestPausesOfAnyLengthCloseOnlyTimingGaps(t *testing.T) {
+	t.Chdir(t.TempDir())
+	// Other timers may matter to a model that asks whether it is timed, but the end of a lease does not.
+	pauses := columnOf(t, modelFile(t, "pauses", "const TIMED: false;  --! timing\n", "pause", "crash"))
+	neverPaused := safeResult()
+	neverPaused.Report.Qualifier.Mark = report.Untested
+	crashes := columnOf(t, modelFile(t, "crashes", "", "crash"))
+	drift, writes := gap{setting: setting{"drift", "1%"}, timing: true}, gap{setting: setting{"writes", "2"}}
+	for name, tt := range map[string]struct {
+		target      *column
+		gaps        []gap
+		own, paused *report.Compared // paused is nil if there is no such search
+		left        int
+	}{
+		"it withstands them":  {pauses, []gap{drift, writes}, safeResult(), safeResult(), 1},
+		"its data does":       {pauses, []gap{drift}, lesserHarm(), resultOf(holds(staleWrite)), 0},
+		"none of them occurs": {pauses, []gap{drift}, safeResult(), neverPaused, 1},
+		"they break it":       {pauses, []gap{drift}, safeResult(), lostData(), 1},
+		"they are undecided":  {pauses, []gap{drift}, safeResult(), incompleteResult(), 1},
+		"it claims nothing":   {pauses, []gap{drift}, lostData(), nil, 1},
+		"no gap is of timing": {pauses, []gap{writes}, safeResult(), nil, 1},
+		"it has no pause":     {crashes, []gap{drift}, safeResult(), nil, 1},
+		"it has no result":    {pauses, []gap{drift}, noResult(), nil, 1},
+	} {
+		c := cellOf("pause=1,crash=1", tt.own)
+		c.gaps = tt.gaps
+		if tt.own.Report != nil {
+			tt.own.Report.Config.Faults = []report.Fault{{Kind: "pause"}, {Kind: "crash"}}
+		}
+		searches := queued((*row).closeGaps, rowIn(tt.target, c))
+		if (len(searches.record) == 1) != (tt.paused != nil) {
+			t.Fatalf("%s: %d searches", name, len(searches.record))
+		}
+		for i, record := range searches.record {
+			req := searches.suite.Checks[i].Request
+			if req.Faults != "pause,crash" || (req.Properties == nil) != (c.Verdict == "safe") {
+				t.Errorf("%s: the search has --faults %s and --property %q", name, req.Faults, req.Properties)
+			}
+			record(tt.paused)
+		}
+		if len(c.gaps) != tt.left {
+			t.Errorf("%s: the gaps %v are left", name, c.gaps)
+		}
+	}
+}
+
+func TestRowDescribesItsJob(t *testing.T) {
+	t.Chdir(t.TempDir())
+	type job struct{ workload, readingFlags string }
+	for _, c := range []struct {
+		protocol string
+		params   params
+		want     job
+	}{
+		{"ttl", nil, job{"write", "--workload rmw"}},
+		{"ttl", params{"workload": "rmw"}, job{"rmw", ""}},
+		{"ttl", params{"workload": "two-resources"}, job{"two-resources", ""}},
+		{"ttl-fencing", nil, job{"write", "--workload rmw --reads fenced"}},
+		{"ttl-fencing", params{"reads": "fenced"}, job{"write", "--workload rmw"}},
+		{"lease", nil, job{"write", ""}},
+		{modelFile(t, "m", ""), nil, job{}}, // nothing says what its job is
+	} {
+		r := rowIn(columnOf(t, c.protocol))
+		r.describeJob(planOf(t, r.column, verify.Request{Params: c.params}))
+		if got := (job{r.Workload, r.ReadingFlags}); got != c.want {
+			t.Errorf("%+v: got %+v", c, got)
+		}
+	}
+}
