@@ -118,6 +118,9 @@ func (f fake) play(name string, maxStates int64) (*checker.Result, error) {
 	return res, nil
 }
 
+// searchedDepth is how far every search gets before its limit.
+const searchedDepth = 7
+
 func parseOutcome(outcome string, timed bool) *checker.Result {
 	letters, limit, _ := strings.Cut(outcome, " ")
 	res := &checker.Result{Verdict: checker.Safe, States: 1000}
@@ -126,7 +129,7 @@ func parseOutcome(outcome string, timed bool) *checker.Result {
 	}
 	if limit != "" {
 		res.Verdict = checker.Incomplete
-		res.Limit = &checker.Limit{Kind: limit}
+		res.Limit = &checker.Limit{Kind: limit, Depth: searchedDepth}
 	}
 
 	all := []checker.PropertyResult{
@@ -337,8 +340,12 @@ func checkRules(t *testing.T, rules []rule) {
 	for _, r := range rules {
 		t.Run(r.name, func(t *testing.T) {
 			s := r.scenario(t)
-			if got := summarize(s.reach()); got != r.want {
+			res, err := s.reach()
+			if got := summarize(res, err); got != r.want {
 				t.Errorf("got %q, want %q", got, r.want)
+			}
+			if err == nil && claimsUnsearchedDepth(res.Limit) {
+				t.Errorf("no search has reached the depth of %+v", res.Limit)
 			}
 			if got := strings.Join(s.searches, ", "); got != r.searches {
 				t.Errorf("searched %q, want %q", got, r.searches)
@@ -346,6 +353,10 @@ func checkRules(t *testing.T, rules []rule) {
 			checkEarlyEnds(t, r)
 		})
 	}
+}
+
+func claimsUnsearchedDepth(limit *checker.Limit) bool {
+	return limit != nil && limit.Depth >= 0 && limit.Depth != searchedDepth
 }
 
 // checkEarlyEnds ends a rule's first search early, then its second, and so on.
