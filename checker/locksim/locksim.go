@@ -5,7 +5,8 @@
 // renew, work, write and release. Client C then tests that the lock recovers.
 // The check is repeated with a late rival, a long hold and a brief one, and after C
 // has crashed with the lock.
-// A pass covers only the schedules that ran. See docs/reference/live.md.
+// A pass covers only the schedules that ran. None of them deletes a holder's key, the
+// fault reap, which lockcheck-live tries on Redis. See docs/reference/live.md.
 package locksim
 
 import (

@@ -1,6 +1,7 @@
 // Package redisgate gives package locksim a Redis server, simulated by miniredis.
-// It works with any client that accepts a dialer. Pub/sub, blocking commands and
-// clusters are not supported.
+// It works with any client that accepts a dialer. It understands DELEX, SET with
+// IFEQ or IFNE, and Valkey's DELIFEQ. Pub/sub, blocking commands and clusters are
+// not supported.
 package redisgate
 
 import (
@@ -31,6 +32,8 @@ type Server struct {
 	db      int               // the last one selected
 	ran     []string          // the current command, and those that its script ran
 	aliases map[string]string // of random values, in traces
+
+	emulating bool // the current command stands in for one that miniredis lacks
 }
 
 // New adds a server that stores the lock under key, as a string or as a hash with
@@ -42,10 +45,8 @@ func New(w *locksim.World, name, key string) *Server {
 		panic(err)
 	}
 	dispatcher := s.redis.Server()
-	dispatcher.SetPreHook(func(_ *server.Peer, command string, _ ...string) bool {
-		s.ran = append(s.ran, command)
-		return false
-	})
+	dispatcher.SetPreHook(s.intercept)
+	_ = dispatcher.Register("DELIFEQ", s.deleteIfEqual) // it fails only if miniredis has its own
 	w.Cleanup(dispatcher.Close)
 	s.node = w.Node(name, s.record)
 	return s

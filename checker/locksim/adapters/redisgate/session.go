@@ -94,7 +94,7 @@ func (s *session) handle(args []string) (reply, error) {
 		label, s.queued = strings.Join(append(s.queued, command), "; "), nil
 	case command == "MULTI", s.queued != nil:
 		s.queued = append(s.queued, label)
-		return s.execute(args), nil
+		return s.execute(deferred(args)), nil
 	case command == "EVALSHA" && len(args) > 1:
 		// The client follows a cache miss with EVAL, which is gated.
 		if s.execute([]string{"SCRIPT", "EXISTS", args[1]}).raw == proto.Array(proto.Int(0)) {
