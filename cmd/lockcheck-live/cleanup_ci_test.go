@@ -97,7 +97,7 @@ func TestSignalsLeaveNoStoppedProcess(t *testing.T) {
 			return
 		}
 		files, _ := os.ReadDir(temporary)
-		want := regexp.MustCompile(`^(Progress: .*\n)*lockcheck-live: interrupted; all clients and servers have been stopped\n$`)
+		want := regexp.MustCompile(`^(Progress: .*\n)*lockcheck-live: interrupted; all clients and servers have been stopped\nINCOMPLETE `)
 		if !want.MatchString(output.String()) || cmd.ProcessState.ExitCode() != 3 || len(files) > 0 {
 			t.Errorf("%v, files %v, and output %q", cmd.ProcessState, files, &output)
 		}

@@ -30,13 +30,10 @@ func main() {
 	os.Exit(run(context.Background(), os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// exitError ends the program with a status other than 2, and perhaps a message.
-type exitError struct {
-	status  int
-	message string
-}
+// exitError ends the program with a status other than 2, and without a message.
+type exitError struct{ status int }
 
-func (e *exitError) Error() string { return e.message }
+func (e *exitError) Error() string { return fmt.Sprint("exit status ", e.status) }
 
 // run executes a command line and returns its exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
@@ -50,9 +47,6 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	var exit *exitError
 	switch {
 	case errors.As(err, &exit):
-		if exit.message != "" {
-			fmt.Fprintf(stderr, "lockcheck-live: %s\n", exit.message)
-		}
 		return exit.status
 	case errors.As(err, &divergence):
 		fmt.Fprintf(stdout, "\n%s\n", plainText(err.Error()))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -68,7 +69,10 @@ func (p *progress) show() (stop func()) {
 	}
 }
 
-const eraseLine = "\r\x1b[K"
+const (
+	eraseLine = "\r\x1b[K"
+	lineWidth = 79 // a line that wraps cannot be erased
+)
 
 func (p *progress) print() {
 	p.mu.Lock()
@@ -77,11 +81,13 @@ func (p *progress) print() {
 	if p.latest.Planned == 0 {
 		text = fmt.Sprintf("first runs without a fault, %v", time.Since(p.started).Round(time.Second))
 	}
-	if len(p.violations) > 0 {
+	if confirmed := p.latest.Confirmed; len(confirmed) > 0 {
+		text += fmt.Sprintf("; %s violated, Ctrl-C prints its trace", confirmed[0].Property)
+	} else if len(p.violations) > 0 {
 		text += "; a violation was seen"
 	}
 	if p.terminal {
-		fmt.Fprint(p.out, eraseLine+text)
+		fmt.Fprint(p.out, eraseLine+text[:min(len(text), lineWidth)])
 	} else {
 		fmt.Fprintln(p.out, "Progress: "+text)
 	}
@@ -90,6 +96,7 @@ func (p *progress) print() {
 func (p *progress) update(run explore.Progress) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	announced := p.latest.Confirmed
 	p.latest = run
 	for _, property := range run.Violated {
 		if _, seen := p.violations[property]; !seen {
@@ -99,6 +106,20 @@ func (p *progress) update(run explore.Progress) {
 	if p.verbose {
 		fmt.Fprintf(p.out, "%-40v %s\n", run.Schedule, plainText(run.Outcome))
 	}
+	for _, c := range run.Confirmed {
+		if !slices.ContainsFunc(announced, func(old explore.Confirmation) bool { return old.Property == c.Property }) {
+			p.announce(c)
+		}
+	}
+}
+
+// announce prints a line that stays, so that nobody has to wait for the end of the test.
+func (p *progress) announce(c explore.Confirmation) {
+	prefix := "Progress: "
+	if p.terminal {
+		prefix = eraseLine
+	}
+	fmt.Fprintf(p.out, "%s%s is violated in schedule %v. The test goes on; Ctrl-C prints its trace.\n", prefix, c.Property, c.Schedule)
 }
 
 // seen returns a clause that names the violations so far, or "".

@@ -28,3 +28,18 @@ func TestProgressInALog(t *testing.T) {
 		}
 	})
 }
+
+func TestProgressNamesAConfirmedViolation(t *testing.T) {
+	var log strings.Builder
+	p := newProgress(&log, false)
+	schedule, _ := explore.ParseSchedule("acquired:crash")
+	run := explore.Progress{Finished: 7, Planned: 30, Confirmed: []explore.Confirmation{{Property: explore.Recoverable, Schedule: schedule}}}
+	p.update(run)
+	p.update(run)
+	p.print()
+	lines := strings.Split(log.String(), "\n")
+	const first = "Progress: recoverable is violated in schedule acquired:crash. The test goes on; Ctrl-C prints its trace."
+	if len(lines) != 3 || lines[0] != first || !strings.HasSuffix(lines[1], "; recoverable violated, Ctrl-C prints its trace") {
+		t.Errorf("got %q", lines)
+	}
+}

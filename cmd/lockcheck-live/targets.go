@@ -62,11 +62,12 @@ func (f *testFlags) validateServers(nodesGiven bool) error {
 }
 
 func (f *testFlags) selectFaults() error {
-	available := explore.DefaultFaults
+	onRedis := slices.Concat(explore.DefaultFaults, explore.ServerFaults)
+	defaults, available := explore.ClientFaults, explore.ClientFaults
 	if targets[f.target] == server.Redis {
-		available = slices.Concat(available, explore.ServerFaults)
+		defaults, available = explore.DefaultFaults, onRedis
 	}
-	groups := map[string][]string{"default": explore.DefaultFaults, "all": available, "none": {}}
+	groups := map[string][]string{"default": defaults, "all": available, "none": {}}
 	flag, names := "--faults", f.faults
 	if f.Replay != nil {
 		flag, names = "--replay", append(f.Replay.Faults(), "none")
@@ -80,7 +81,7 @@ func (f *testFlags) selectFaults() error {
 			f.Faults = append(f.Faults, groups[name]...)
 		case slices.Contains(available, name):
 			f.Faults = append(f.Faults, name)
-		case slices.Contains(explore.ServerFaults, name):
+		case slices.Contains(onRedis, name):
 			return fmt.Errorf("%s: the fault %s needs --target redis or redlock", flag, name)
 		default:
 			return fmt.Errorf("--faults %s: choose from %s, default, all or none", name, strings.Join(available, ", "))
@@ -130,6 +131,20 @@ func (n nodes) Expiries(ctx context.Context, node int, lock string) (map[string]
 		keys[pair[0]] = time.UnixMilli(ms)
 	}
 	return keys, err
+}
+
+// deletion deletes those of its arguments that are keys with a TTL, in any database.
+const deletion = `
+for db = 0, 15 do
+	redis.call('SELECT', db)
+	for _, key in ipairs(ARGV) do
+		if redis.call('PTTL', key) >= 0 then redis.call('DEL', key) end
+	end
+end
+return 0`
+
+func (n nodes) Delete(ctx context.Context, node int, keys []string) error {
+	return n[node].client.Eval(ctx, deletion, nil, keys).Err()
 }
 
 func (n nodes) StepClock(node int, by time.Duration) error { return n[node].StepClock(by) }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,9 +57,11 @@ tokens-rise, calls-return and valid-on-acquire. release-frees and
 ttl-within-lease are warnings, unless you require them.
 
 Faults: crash, delay, loss, partition, pause and reset by default; for redis
-and redlock also clock-jump and restart, which every such lock fails.
+and redlock also reap, which deletes the holder's key. With all, those two add
+clock-jump and restart, which every such lock fails.
 
-Exit status: 0 PASSED, 1 VIOLATED, 2 cannot be tested, 3 INCOMPLETE.`,
+Exit status: 0 PASSED, 1 VIOLATED, 2 cannot be tested, 3 INCOMPLETE. Ctrl-C
+reports what was found so far: 1 with a confirmed violation, otherwise 3.`,
 		Example: `  lockcheck-live test --target redis --lease 1s -- python3 lock.py
   lockcheck-live test --target redlock --faults clock-jump -- python3 redlock.py
   lockcheck-live test --upstream 127.0.0.1:3306 --lease 2s -- node lock.js`,
@@ -76,8 +79,8 @@ Exit status: 0 PASSED, 1 VIOLATED, 2 cannot be tested, 3 INCOMPLETE.`,
 			progress := newProgress(cmd.ErrOrStderr(), flags.verbose)
 			report, err := flags.run(ctx, progress)
 			switch {
-			case ctx.Err() != nil:
-				return &exitError{3, "interrupted; all clients and servers have been stopped" + progress.seen()}
+			case err != nil && ctx.Err() != nil:
+				fmt.Fprintln(cmd.ErrOrStderr(), "lockcheck-live: interrupted; all clients and servers have been stopped")
 			case errors.Is(err, explore.ErrIgnoresTTL):
 				return err
 			case err != nil:
@@ -169,10 +172,11 @@ func properties(flag string, names []string) ([]explore.Property, error) {
 	return all, nil
 }
 
-// run starts or checks the servers, and tests the command.
+// run starts or checks the servers, and tests the command. With an error, it returns the report
+// of an interrupted test.
 func (f *testFlags) run(ctx context.Context, progress *progress) (*render.Report, error) {
 	defer progress.show()()
-	opt, report := f.Options, &render.Report{}
+	opt, report := f.Options, &render.Report{Server: cmp.Or(f.target, f.upstream)}
 	opt.Env, opt.Progress = os.Environ(), progress.update
 	var err error
 	if f.target != "" {
@@ -186,7 +190,8 @@ func (f *testFlags) run(ctx context.Context, progress *progress) (*render.Report
 		err = f.checkUpstreams(ctx, &opt, report)
 	}
 	if err != nil {
-		return nil, err
+		report.Result = explore.Unstarted(opt)
+		return report, err
 	}
 	report.Flags = append(report.Flags, "--lease", opt.Lease.String())
 	if opt.Timeout != defaultTimeout {

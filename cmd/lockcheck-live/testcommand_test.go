@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -35,6 +36,8 @@ func TestBadArguments(t *testing.T) {
 		"--target redis --faults stall sh":                     "choose from crash",
 		"--target redis --faults= sh":                          "--faults none",
 		"--target etcd --faults default,restart sh":            "needs --target redis or redlock",
+		"--upstream 127.0.0.1:1 --faults reap sh":              "needs --target redis or redlock",
+		"--target redlock --replay acquired:reap@2 sh":         "is not a schedule",
 		"--target etcd --replay acquired:restart sh":           "needs --target redis or redlock",
 		"--target redlock --replay acquire.1:refuse@4 sh":      "needs at least 4 servers",
 		"--target redis --replay plain --faults loss sh":       "exclude each other",
@@ -59,6 +62,17 @@ func TestBadArguments(t *testing.T) {
 	for name, want := range files {
 		if text, _ := os.ReadFile(name); string(text) != want {
 			t.Errorf("%s was changed", name)
+		}
+	}
+}
+
+func TestOnlyRedisReapsByDefault(t *testing.T) {
+	for args, want := range map[[2]string]bool{
+		{"redis", "default"}: true, {"redlock", "all"}: true, {"redis", "crash"}: false, {"etcd", "all"}: false, {"", "default"}: false,
+	} {
+		flags := testFlags{target: args[0], faults: args[1:]}
+		if err := flags.selectFaults(); err != nil || slices.Contains(flags.Faults, "reap") != want {
+			t.Errorf("%q: got %v, %v", args, flags.Faults, err)
 		}
 	}
 }

@@ -25,6 +25,9 @@ type claim struct {
 	excess []time.Duration
 }
 
+// lockMark stands for the lock's name in that of a key.
+const lockMark = "<lock>"
+
 // keys returns the expiry of a lock's keys on each server, by names that are the same for all locks.
 func (r *run) keys(lock string) ([]map[string]time.Time, error) {
 	all := make([]map[string]time.Time, len(r.Upstreams))
@@ -35,7 +38,7 @@ func (r *run) keys(lock string) ([]map[string]time.Time, error) {
 		}
 		all[node] = map[string]time.Time{}
 		for name, expiry := range keys {
-			all[node][strings.ReplaceAll(name, lock, "<lock>")] = expiry
+			all[node][strings.ReplaceAll(name, lock, lockMark)] = expiry
 		}
 	}
 	return all, nil
@@ -60,7 +63,7 @@ func (r *run) learnOtherKeys(c *client) error {
 // that is missing proves nothing, because a fault or another client may have removed it.
 func (r *run) checkClaim(c *client, e *event, until time.Time) {
 	canCompare := r.Servers != nil && !until.IsZero()
-	exemptRun := r.schedule.workload == solo || r.schedule.ServerFault() != ""
+	exemptRun := r.schedule.workload == solo || r.schedule.ServerFault() != "" || r.schedule.Reaps()
 	if !canCompare || exemptRun {
 		return
 	}

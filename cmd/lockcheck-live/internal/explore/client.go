@@ -30,6 +30,7 @@ type client struct {
 	lost       bool
 	paused     bool
 	hasRenewed bool
+	heldKeys   []string // see recordHeldKeys
 	activity   activity
 	lastClose  time.Duration // of a connection, by the client
 
@@ -87,6 +88,7 @@ func (r *run) work(c *client) {
 	case c.phase == starting:
 		r.watchStart(c)
 	case c.phase != holding || c.paused:
+	case r.schedule.Reaps() && c == r.clients[0]: // its release must wait for B's grant
 	case c.lost || r.now() >= r.endOfWork(c):
 		r.release(c)
 	case c.traits.Explicit && c == r.clients[0] && !c.hasRenewed && !r.network.hit() && r.relies(c) && r.now() >= c.workFrom+r.leases(0.3):
@@ -212,7 +214,8 @@ func (r *run) exit(c *client, status string) {
 	// A release may fail once the lease is over, as it is after a long hold.
 	excused := c == r.clients[0] && r.network.hit() || c.lost || c.phase == releasing && r.schedule.workload != handover
 	blockedByFault := r.schedule.inTakeover() && r.network.active && slices.ContainsFunc(c.exchanges, (*exchange).pending)
-	if !excused && !blockedByFault {
+	rivalGivesUp := r.schedule.Reaps() && c.name == "B" && c.acquires()
+	if !excused && !blockedByFault && !rivalGivesUp {
 		r.fail(fmt.Errorf("the command ended early (%s); expected %s", r.hide(c.lock).Replace(status), c.expected()))
 	}
 	r.exitedInAcquire = r.exitedInAcquire || c.acquires()

@@ -11,7 +11,7 @@ import (
 // it, so the search goes on for a schedule that shows it in every run, this many times.
 const reliableRuns = 3
 
-// confirm repeats the schedules that violated a property.
+// confirm repeats the schedules that violated a property, once all have run.
 func (t *tester) confirm(ctx context.Context, trials []*trial) error {
 	rounds := map[Property]int{}
 	for {
@@ -23,7 +23,8 @@ func (t *tester) confirm(ctx context.Context, trials []*trial) error {
 			}
 			rounds[p]++
 			if !slices.Contains(repeated, tr) {
-				repeated, again = append(repeated, tr, tr), append(again, tr.repetitions(2)...)
+				repeated = append(repeated, tr)
+				again = append(again, tr.repetitions(2)...)
 			}
 		}
 		if len(again) == 0 {
@@ -31,9 +32,6 @@ func (t *tester) confirm(ctx context.Context, trials []*trial) error {
 		}
 		if err := t.runAll(ctx, again, max(1, t.Jobs/2)); err != nil {
 			return err
-		}
-		for i, tr := range repeated {
-			tr.absorb(again[i])
 		}
 	}
 }
@@ -75,6 +73,7 @@ func (t *tester) drawbacks(p Property, tr *trial) []int {
 		count(0 < margin && margin < t.leases(0.15)),               // a slower run would miss it
 		count(p == CallsReturn && !s.outlastsHold),                 // another client's release could end the wait
 		count(p == NoWrongRelease && tr.seen[MutualExclusion] > 0), // the first overlap leaves C little time
+		count(s.Reaps()), // the same bug may show without anybody deleting a key
 		len(s.Faults()),
 	}
 }
@@ -108,6 +107,8 @@ func (t *tester) decide(p Property, trials []*trial, undecided string) Finding {
 		return Finding{Property: p, Status: Undecided, Reason: cmp.Or(doubt, undecided)}
 	case doubt != "":
 		return Finding{Property: p, Status: NotChecked, Reason: doubt}
+	case p != NoWrongRelease && t.Replay != nil && t.Replay.Reaps():
+		return Finding{Property: p, Status: NotChecked, Reason: "this schedule tests only " + string(NoWrongRelease)}
 	case p == ReleaseFrees && t.Replay != nil && t.Replay.workload != handover:
 		return Finding{Property: p, Status: NotChecked, Reason: "it needs the schedule " + handover}
 	}

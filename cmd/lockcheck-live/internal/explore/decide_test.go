@@ -26,7 +26,7 @@ func outcomes(schedule, runs string) *trial {
 
 // The bug is in an additional request, which only a fault by position hits.
 func TestConfirmationHitsTheSameRequest(t *testing.T) {
-	tester := &tester{Options: Options{Lease: time.Second}, runCounts: &runCounts{}}
+	tester := &tester{Options: Options{Lease: time.Second}, ledger: &ledger{}}
 	tester.runSchedule = func(_ context.Context, s Schedule, m matching, _ chan struct{}) *run {
 		outcome := "p"
 		if m == byPosition {

@@ -20,25 +20,28 @@ const (
 	pause         fault = "pause"
 	crash         fault = "crash"
 	reset         fault = "reset" // of the holder's idle connections
+	reap          fault = Reap    // the holder's key is deleted
 	clockJump     fault = ClockJump
 	restart       fault = Restart
 )
 
 var (
 	exchangeFaults = []fault{loseRequest, loseResponse, delayRequest, delayResponse, partition, refuse, down, pause, crash}
-	idleFaults     = []fault{partition, refuse, down, pause, crash, reset, clockJump, restart} // they need no exchange
+	idleFaults     = []fault{partition, refuse, down, pause, crash, reset, reap, clockJump, restart} // they need no exchange
 )
 
-// The kinds of fault that hit a server. They need [Options.Servers].
+// The kinds of fault that need [Options.Servers].
 const (
+	Reap      = "reap"
 	ClockJump = "clock-jump"
 	Restart   = "restart"
 )
 
 // The kinds of fault, by the names that lockcheck gives them.
 var (
-	DefaultFaults = []string{"crash", "delay", "loss", "partition", "pause", "reset"}
-	ServerFaults  = []string{ClockJump, Restart}
+	ClientFaults  = []string{"crash", "delay", "loss", "partition", "pause", "reset"} // they work with any server
+	DefaultFaults = append(slices.Clone(ClientFaults), Reap)                          // on Redis
+	ServerFaults  = []string{ClockJump, Restart}                                      // they break every Redis lock
 )
 
 func (f fault) kind() string {

@@ -217,6 +217,8 @@ func (r *run) logFault(f fault, nodes nodeSet, x *exchange) *event {
 		kind, text = paused, "A is paused with SIGSTOP"+sending
 	case crash:
 		kind, text = crashed, "A is killed with SIGKILL"+sending
+	case reap:
+		text = r.describeReap()
 	case clockJump:
 		text = "the clock of " + servers + " jumps " + seconds(r.jump()) + " ahead"
 	case restart:

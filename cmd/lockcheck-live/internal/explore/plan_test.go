@@ -31,13 +31,13 @@ func TestPlan(t *testing.T) {
 				"acquire.1:refuse:800ms wait.1:refuse hold.1:refuse renew.1:refuse release.1:refuse " +
 				"acquire.1:down:800ms wait.1:down acquired:down release.1:down", "@ restart clock-jump hold.1:down renew.1:down"},
 		"no renewal": {planner(1, Traits{}, DefaultFaults...),
-			"acquired:reset acquire.1:partition:800ms acquire.1:lose-response:400ms+refuse wait.1:delay-request:acquired long-hold/1.4s acquired:partition/1.4s",
+			"acquired:reset acquired:reap acquire.1:partition:800ms acquire.1:lose-response:400ms+refuse wait.1:delay-request:acquired long-hold/1.4s acquired:partition/1.4s",
 			"+partition acquired:pause:released ready"},
 		"two nodes": {planner(2, Traits{}, DefaultFaults...), "acquire.1:refuse@2", "ready"},
 		"five nodes": {planner(5, Traits{}, DefaultFaults...),
 			"acquire.1:delay-response@5 acquire.1:partition@4,5 acquire.1:partition@3,4,5 acquire.1:refuse@1,2,3 acquire.1:pause@3 ready:refuse@4,5 ready:refuse@1,2 " +
 				"ready:down@4,5 acquire.1:down@3,4,5:800ms acquired:down@3,4,5", "restart clock-jump /"},
-		"selected":     {planner(3, Traits{Background: true}, "delay"), "wait.1:delay-request@2,3", "partition crash lose"},
+		"selected":     {planner(3, Traits{Background: true}, "delay"), "wait.1:delay-request@2,3", "partition crash lose reap"},
 		"server fault": {planner(3, Traits{}, Restart), "acquired:restart@3 acquire.1:refuse@3+restart@2", "clock-jump delay"},
 	} {
 		var names []string

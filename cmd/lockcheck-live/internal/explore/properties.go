@@ -84,7 +84,11 @@ func (r *run) violate(f *findings, p Property, summary string, overlap time.Dura
 // checkProperties checks the properties on the run's events.
 func (r *run) checkProperties() findings {
 	f := findings{violations: map[Property]*Violation{}, doubts: map[Property]string{}}
-	r.checkOverlaps(&f)
+	if r.schedule.Reaps() {
+		r.checkReap(&f)
+		return f
+	}
+	r.checkOverlaps(&f, spans(r.events))
 	r.checkContinuity(&f)
 	r.checkClaims(&f)
 	r.checkTTLs(&f)
@@ -102,8 +106,7 @@ func (r *run) checkProperties() findings {
 // checkOverlaps finds two clients that rely on the lock at once. Unless validities prove
 // that, the overlap must be longer than a holder needs to report a loss, and than load
 // can have made it.
-func (r *run) checkOverlaps(f *findings) {
-	relied := spans(r.events)
+func (r *run) checkOverlaps(f *findings, relied []span) {
 	for i, y := range relied {
 		for _, x := range relied[:i] {
 			overlap := min(x.to, y.to) - y.from.at

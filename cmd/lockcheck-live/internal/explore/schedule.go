@@ -124,6 +124,9 @@ func (s Schedule) Lease() time.Duration { return s.lease }
 // MinorityDown reports whether A has to acquire without some servers.
 func (s Schedule) MinorityDown() bool { return s.phase == idle }
 
+// Reaps reports whether the schedule deletes the holder's key.
+func (s Schedule) Reaps() bool { return s.fault == reap }
+
 func (s Schedule) inTakeover() bool {
 	return s.phase == takingOver || s.phase == takingOverJointly || s.phase == takingOverLate
 }
@@ -222,6 +225,8 @@ func (s Schedule) playable() bool {
 	case s.inTakeover():
 		at := Schedule{phase: s.phase, exchange: s.exchange, after: s.after, earlier: s.earlier}
 		return s == at.with(delayRequest, 0) || s == at.with(delayResponse, 0) && s.phase != takingOverLate
+	case s.fault == reap:
+		return s == holderReaped
 	case s.exchange == 0 && !slices.Contains(idleFaults, s.fault):
 		return false
 	case s.exchange > 0 && !(slices.Contains(exchangePhases, s.phase) && slices.Contains(exchangeFaults, s.fault)):

@@ -44,14 +44,19 @@ func (r *run) awaitAttempt(c, holder *client, stop func() bool) (inTime bool) {
 		if !r.relies(holder) || stop != nil && stop() {
 			return true
 		}
-		quiet := r.leases(0.15) + r.traits.printDelay
-		if slices.ContainsFunc(c.exchanges, r.overdue) {
-			quiet += r.leases(0.15)
-		}
-		inTime = !c.acquires() || slices.ContainsFunc(c.exchanges, (*exchange).novel) && r.settled(c, quiet)
+		inTime = r.hasAttempted(c)
 		return inTime
 	})
 	return inTime
+}
+
+// hasAttempted reports whether a client has acquired, or has settled down to waiting.
+func (r *run) hasAttempted(c *client) bool {
+	quiet := r.leases(0.15) + r.traits.printDelay
+	if slices.ContainsFunc(c.exchanges, r.overdue) {
+		quiet += r.leases(0.15)
+	}
+	return !c.acquires() || slices.ContainsFunc(c.exchanges, (*exchange).novel) && r.settled(c, quiet)
 }
 
 // overdue reports whether a waiter's request has no response, although it does not

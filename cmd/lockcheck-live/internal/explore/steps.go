@@ -26,7 +26,7 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 	events = events[slices.IndexFunc(events, func(e *event) bool { return e.kind == toldAcquire }):]
 	origin := events[0].at
 
-	shown, counts := foldRepetitions(withoutRoutineEvents(events))
+	shown, counts := foldRepetitions(withoutRoutineEvents(events), r.clients[0].lock)
 	tell := func(group []*event) Step {
 		step := r.step(group, origin, words)
 		for _, s := range relied {
@@ -77,15 +77,16 @@ func withoutRoutineEvents(events []*event) []*event {
 }
 
 // foldRepetitions keeps only the first of a client's equal exchanges, such as a waiter's
-// attempts, until something else happens. counts says how many events each stands for.
-func foldRepetitions(events []*event) (shown []*event, counts map[*event]int) {
+// attempts, until something else happens. They may differ in numbers and random values, but
+// not in their keys. counts says how many events each stands for.
+func foldRepetitions(events []*event, lock string) (shown []*event, counts map[*event]int) {
 	counts = map[*event]int{}
 	first := map[string]*event{}
 	turningPoints := []eventKind{acquired, toldRelease, healed, arrived, resumed}
 	for _, e := range events {
 		x := e.exchange
 		if x != nil && !x.faulted {
-			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", outline(x.response))
+			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", x.namedKeys(lock), "\n", outline(x.response))
 			if first[key] != nil {
 				counts[first[key]]++
 				continue
@@ -98,6 +99,21 @@ func foldRepetitions(events []*event) (shown []*event, counts map[*event]int) {
 		counts[e] = 1
 	}
 	return shown, counts
+}
+
+var keyName = regexp.MustCompile(`[\w:/.{}#@-]+`)
+
+// namedKeys returns the keys of an exchange. Unless the decoder knows them, they are the names
+// that contain the lock's.
+func (x *exchange) namedKeys(lock string) []string {
+	if len(x.keys) > 0 {
+		return x.keys
+	}
+	text := x.request
+	if text == nil {
+		text = x.response
+	}
+	return slices.DeleteFunc(keyName.FindAllString(string(text), -1), func(name string) bool { return !strings.Contains(name, lock) })
 }
 
 // groupRequests joins a client's identical requests to different servers. A request moves
@@ -142,7 +158,7 @@ func (r *run) step(group []*event, origin time.Duration, words *wording) Step {
 	if e.about != nil {
 		s.Text = strings.Replace(s.Text, requestMark, words.request(e.about, shortText), 1)
 	}
-	if e.fault.hitsServer() {
+	if e.fault.hitsServer() || e.fault == reap {
 		s.Place, s.Unasked = AtServer, true
 		_, s.Node = r.schedule.serverFault()
 	}

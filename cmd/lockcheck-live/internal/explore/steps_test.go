@@ -96,3 +96,23 @@ func TestStepsShowALossThatWasPrintedTooEarly(t *testing.T) {
 		t.Errorf("got %+v, want one step", early)
 	}
 }
+
+func TestStepsFoldOnlyEqualKeys(t *testing.T) {
+	for _, c := range []struct {
+		requests, keys [2]string
+		steps          int
+	}{
+		{[2]string{"SET shard:0 x", "SET shard:1 x"}, [2]string{"shard:0", "shard:1"}, 2},
+		{[2]string{"SET name name-1", "SET name name-2"}, [2]string{"name", "name"}, 1},
+		{[2]string{"exists /name/1", "exists /name/2"}, [2]string{}, 2},
+		{[2]string{"GET /kv/name?index=1", "GET /kv/name?index=2"}, [2]string{}, 1},
+	} {
+		r := history("1 A request, 2 A request", 0)
+		for i, e := range r.events[1:3] {
+			e.exchange = &exchange{request: []byte(c.requests[i]), keys: strings.Fields(c.keys[i])}
+		}
+		if steps, _ := r.steps(r.events[2], nil); len(steps[1:]) != c.steps {
+			t.Errorf("%q: got %+v", c.requests, steps[1:])
+		}
+	}
+}

@@ -192,9 +192,9 @@ func TestOrderedTakeoverIsPreferredToACollision(t *testing.T) {
 }
 
 func TestJointTakeoverIsRepeatedUntilAComesFirst(t *testing.T) {
-	for rivalFirst, wantSeen := range map[int]int{attempts + 1: 1, 100: 0} {
+	for rivalFirst, wantSeen := range map[int]int{attempts + 1: 2, 100: 0} {
 		runs := 0
-		tester := &tester{Options: Options{Lease: time.Second}, runCounts: &runCounts{}}
+		tester := &tester{Options: Options{Lease: time.Second}, ledger: &ledger{}}
 		tester.runSchedule = func(_ context.Context, s Schedule, _ matching, _ chan struct{}) *run {
 			runs++
 			if runs > rivalFirst {

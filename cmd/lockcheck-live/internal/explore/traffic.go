@@ -72,7 +72,7 @@ func (r *run) decodedPacket(c *client, s *stream, chunk proxy.Chunk, m *wire.Mes
 	switch {
 	case m == nil:
 	case chunk.Request:
-		p.starts = &exchange{conn: chunk.Conn, node: s.node, request: []byte(m.Text), kind: m.Kind, scripts: m.Scripts, ttl: m.TTL}
+		p.starts = &exchange{conn: chunk.Conn, node: s.node, request: []byte(m.Text), kind: m.Kind, keys: m.Keys, scripts: m.Scripts, ttl: m.TTL}
 		s.pending[m] = p.starts
 		r.recordRequest(c, p.starts)
 	case s.pending[m.Request] != nil:

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 )
 
 // attempts bounds the runs of a schedule that stays inconclusive, and the rounds to
@@ -26,8 +25,12 @@ type trial struct {
 	findings
 	problem string // why the latest run is inconclusive, or ""
 
+	original *trial // of a repetition; it absorbs the run as soon as that has finished
+	absorbed bool   // another trial counts its runs
+
 	runs         int
 	searches     int // runs that only showed how to find the request
+	promptRuns   int // repetitions right after a violation
 	rivalFirst   int // runs in which C took over before A could
 	suspects     map[Property]*Violation
 	seen, misses map[Property]int // runs with a violation, and conclusive ones without
@@ -46,6 +49,7 @@ func (tr *trial) repetitions(n int) []*trial {
 	trials := newTrials(slices.Repeat([]Schedule{tr.schedule}, n)...)
 	for _, again := range trials {
 		again.matching = tr.matching
+		again.original = tr
 	}
 	return trials
 }
@@ -53,6 +57,7 @@ func (tr *trial) repetitions(n int) []*trial {
 // try runs schedules. It repeats the inconclusive ones, fewer at a time.
 func (t *tester) try(ctx context.Context, schedules ...Schedule) ([]*trial, error) {
 	trials := newTrials(schedules...)
+	t.trials = append(t.trials, trials...)
 	pending := slices.Clone(trials)
 	for attempt := 0; len(pending) > 0; attempt++ {
 		if attempt > 0 {
@@ -67,12 +72,15 @@ func (t *tester) try(ctx context.Context, schedules ...Schedule) ([]*trial, erro
 }
 
 func (t *tester) needsAnotherRun(tr *trial, all []*trial) bool {
-	uncounted := tr.searches + min(tr.rivalFirst, spareRuns)
+	uncounted := tr.searches + tr.promptRuns + min(tr.rivalFirst, spareRuns)
 	if tr.runs-uncounted >= attempts {
 		return false
 	}
 	if p := tr.obstacle(); p != "" { // one unlucky run must not end the test
 		return tr.seen[p] < 2
+	}
+	if tr.schedule.Reaps() && tr.missed() { // many correct locks never reach it, so it gets one more chance at most
+		return len(t.traits.lockKeys) > 0 && tr.runs < 2
 	}
 	for p := range tr.doubts {
 		if !t.Tolerates(p) && !slices.ContainsFunc(all, func(other *trial) bool { return other.suspects[p] != nil }) {
@@ -103,55 +111,6 @@ func (tr *trial) witnessed(p Property) bool {
 	return tr.violations[p] != nil && tr.violations[p].excess == 0
 }
 
-// runAll runs each trial once. All runs share the servers, so those that harm one come last, each alone.
-func (t *tester) runAll(ctx context.Context, trials []*trial, jobs int) error {
-	t.planned += len(trials)
-	harmful := func(tr *trial) bool { return tr.schedule.ServerFault() != "" }
-	if err := t.runConcurrently(ctx, slices.DeleteFunc(slices.Clone(trials), harmful), jobs); err != nil {
-		return err
-	}
-	for _, tr := range trials {
-		if !harmful(tr) {
-			continue
-		}
-		if err := t.runConcurrently(ctx, []*trial{tr}, 1); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (t *tester) runConcurrently(ctx context.Context, trials []*trial, jobs int) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var running sync.WaitGroup
-	var mu sync.Mutex
-	admitted, playing := make(chan struct{}, jobs+t.lookahead(jobs)), make(chan struct{}, jobs)
-	for _, tr := range trials {
-		admitted <- struct{}{}
-		if ctx.Err() != nil {
-			break
-		}
-		running.Go(func() {
-			defer func() { <-admitted }()
-			r := t.runSchedule(ctx, tr.schedule, tr.matching, playing)
-			if r.err != nil {
-				cancel(r.err)
-				return
-			}
-			tr.record(r)
-			mu.Lock()
-			defer mu.Unlock()
-			t.finished++
-			if t.Progress != nil {
-				t.Progress(tr.progress(t.finished, t.planned))
-			}
-		})
-	}
-	running.Wait()
-	return context.Cause(ctx)
-}
-
 func (tr *trial) record(r *run) {
 	tr.run, tr.findings = r, r.checkProperties()
 	tr.history = append(tr.history, r)
@@ -176,6 +135,7 @@ func (tr *trial) record(r *run) {
 
 // absorb adds what another trial of the same schedule has shown.
 func (tr *trial) absorb(other *trial) {
+	other.absorbed = true
 	tr.runs += other.runs
 	tr.history = append(tr.history, other.history...)
 	for _, p := range Properties {
@@ -197,6 +157,10 @@ func (tr *trial) findProblem() string {
 		return "before the fault, " + r.stuck.text
 	case r.rival == rivalCameFirst:
 		return "C took over before A could"
+	case r.unreached && tr.schedule.Reaps() && len(r.traits.lockKeys) == 0:
+		return "no key with LOCK_NAME in its name and a TTL has the same name under two holders"
+	case r.unreached && tr.schedule.Reaps():
+		return "no rival acquired between the deletion of A's key and its release"
 	case r.unreached && tr.schedule.phase == takingOverLate && r.rival == rivalAcquired:
 		return "A's late request got no response while C held the lock"
 	case r.unreached && tr.schedule.phase == takingOverLate:

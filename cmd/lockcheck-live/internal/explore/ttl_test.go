@@ -81,7 +81,7 @@ func TestLongTTLFailsOnlyIfRequired(t *testing.T) {
 
 // A replay of a rare violation needs all its runs.
 func TestWarningOfATTLDoesNotEndAReplay(t *testing.T) {
-	tester := &tester{Options: Options{Lease: time.Second, Replay: &Schedule{workload: plain}, Runs: 5, Jobs: 1}, runCounts: &runCounts{}}
+	tester := &tester{Options: Options{Lease: time.Second, Replay: &Schedule{workload: plain}, Runs: 5, Jobs: 1}, ledger: &ledger{}}
 	tester.runSchedule = func(context.Context, Schedule, matching, chan struct{}) *run {
 		return withKeys(time.Second, map[string]time.Duration{"<lock>": time.Minute})
 	}

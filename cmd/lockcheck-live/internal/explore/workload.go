@@ -15,12 +15,17 @@ func (r *run) play() {
 	case s.workload == solo:
 		r.playSolo(a, b)
 		return
+	case s.Reaps():
+		r.playReap(a, b)
+		return
 	case s.workload == handover:
 		r.acquire(a, acquiring)
 		r.awaitGrant(a)
+		r.recordHeldKeys(a)
 		r.release(a)
 		r.awaitCall(a, func() bool { return a.phase == finished })
 		r.acquire(b, acquiring)
+		r.recordHeldKeys(b)
 	case s.workload == contended || s.phase == waiting:
 		r.playWaiter(a, b)
 	case s.inTakeover():
@@ -226,6 +231,11 @@ func (r *run) playFault(a, rival *client) {
 	r.awaitSettled(a, r.leases(0.15), func() bool { return a.phase == finished || !r.relies(rival) })
 	r.observe(a, rival)
 	r.release(a)
+	r.awaitRelease(a, rival)
+}
+
+// awaitRelease waits for A's release, as long as it could harm the rival's grant.
+func (r *run) awaitRelease(a, rival *client) {
 	limit := r.leases(0.25)
 	if r.traits.Background {
 		limit = r.leases(3)

@@ -165,3 +165,28 @@ func TestWarningOfATTLAddsOneStatusToAReplay(t *testing.T) {
 		t.Errorf("got:\n%s", text)
 	}
 }
+
+func TestInterruptedReport(t *testing.T) {
+	r := sample(explore.Undecided)
+	r.Interrupted, r.Planned, r.NotRun = true, 40, 39
+	const note = "39 of the 40 schedules planned so far not run"
+	for name, wanted := range map[string][]string{
+		"text":  {"INCOMPLETE", note, "and unconfirmed", "Unconfirmed: mutual-exclusion", "A is paused"},
+		"json":  {`"not_reached": [], `, note},
+		"junit": {`errors="1"`, note, "Unconfirmed: "},
+	} {
+		var b strings.Builder
+		err := Formats[name].Write(&b, r)
+		for _, want := range wanted {
+			if err != nil || !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
+				t.Errorf("%s: %v, want %q in:\n%s", name, err, want, &b)
+			}
+		}
+	}
+}
+
+func TestReapIsUntriedWithoutRedis(t *testing.T) {
+	if got := sample(explore.NotFound).untried(); !strings.Contains(got, "; deleting the holder's key (reap);") {
+		t.Errorf("got %s", got)
+	}
+}

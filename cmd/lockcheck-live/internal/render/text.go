@@ -74,6 +74,9 @@ func (r *Report) status(f explore.Finding) string {
 		}
 		return fmt.Sprintf("violated, allowed (--replay %v)", f.Violation.Schedule)
 	case explore.Undecided:
+		if f.Violation != nil && r.Interrupted {
+			return fmt.Sprintf("undecided: violated once, in schedule %v, and unconfirmed", f.Violation.Schedule)
+		}
 		if f.Violation != nil {
 			return fmt.Sprintf("undecided: violated once, in schedule %v", f.Violation.Schedule)
 		}
@@ -103,6 +106,9 @@ func (r *Report) counterexample(f explore.Finding, above []explore.Finding) stri
 		with += fmt.Sprintf(", at a lease of %v", lease)
 	}
 	heading := fmt.Sprintf("%s is violated %s, in %d of %s:", f.Property, with, v.Seen, plural(v.Seen+v.Missed, "run"))
+	if f.Status == explore.Undecided && r.Interrupted {
+		heading = "Unconfirmed: " + heading
+	}
 	label := "Replay  "
 	if v.Seen == 1 {
 		label = "Retry   " // it may well pass

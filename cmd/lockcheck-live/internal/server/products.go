@@ -26,15 +26,17 @@ var ErrNotInstalled = errors.New("is not installed")
 
 // Product says how to run one kind of server.
 type Product struct {
-	name      string
-	program   string
-	elsewhere string // pattern for a program that is not on PATH
-	install   string // the package that has it
-	stop      syscall.Signal
-	configure func(s *Server, ports []string) error // sets s.args and s.Version
-	ready     func(ctx context.Context, addr string) bool
-	stock     bool
-	settings  []string // further arguments of the server
+	name        string
+	program     string
+	fork        string // the name of a compatible product, whose program serves too
+	forkProgram string
+	elsewhere   string // pattern for a program that is not on PATH
+	install     string // the package that has it
+	stop        syscall.Signal
+	configure   func(s *Server, ports []string) error // sets s.args and s.Version
+	ready       func(ctx context.Context, addr string) bool
+	stock       bool
+	settings    []string // further arguments of the server
 }
 
 // Stock returns the product with its default settings, apart from its address, files and login and
@@ -57,6 +59,7 @@ func (s *Server) tuning(settings ...string) []string {
 // Redis has no persistence, so a restart loses its keys.
 var Redis = &Product{
 	name: "Redis", program: "redis-server", install: "redis-server", stop: syscall.SIGKILL,
+	fork: "Valkey", forkProgram: "valkey-server",
 	ready: responds("PING\r\nQUIT\r\n", "+PONG"),
 	configure: func(s *Server, ports []string) error {
 		s.args = []string{"--bind", loopback, "--port", ports[0]}
@@ -229,8 +232,14 @@ func (p *Product) find() (string, error) {
 	if path, err := exec.LookPath(p.program); err == nil {
 		return path, nil
 	}
+	if path, err := exec.LookPath(p.forkProgram); err == nil {
+		return path, nil
+	}
 	if found, _ := filepath.Glob(p.elsewhere); found != nil {
 		return found[len(found)-1], nil
+	}
+	if p.fork != "" {
+		return "", p.missing(p.program + " or " + p.forkProgram)
 	}
 	return "", p.missing(p.program)
 }
@@ -249,13 +258,23 @@ func (s *Server) requireVersion(major, minor int, args ...string) error {
 	if match == nil {
 		return fmt.Errorf("%s prints no version: %q", s.program, lastLine([]byte(output)))
 	}
-	s.Version = s.product.name + " " + match[0]
+	s.Version = s.productName(output) + " " + match[0]
 	gotMajor, _ := strconv.Atoi(match[1])
 	gotMinor, _ := strconv.Atoi(match[2])
 	if cmp.Or(gotMajor-major, gotMinor-minor) < 0 {
 		return fmt.Errorf("%s is too old; %d.%d or later is needed", s.Version, major, minor)
 	}
 	return nil
+}
+
+// productName tells a fork from the original. A fork's package may also install it under the
+// original's name, and then only its version says so.
+func (s *Server) productName(version string) string {
+	p := s.product
+	if p.fork != "" && (filepath.Base(s.program) == p.forkProgram || strings.HasPrefix(version, p.fork)) {
+		return p.fork
+	}
+	return p.name
 }
 
 // responds returns a probe for a request after which the server closes the connection.

@@ -115,7 +115,7 @@ func (r *redis) next(fromClient bool, data []byte) (int, *Message, error) {
 var controlCommands = []string{"KILL", "LIST", "PAUSE", "UNBLOCK", "UNPAUSE"}
 
 func (r *redis) request(args []string) *Message {
-	m := &Message{Text: strings.Join(args, " "), TTL: redisTTL(args)}
+	m := &Message{Text: strings.Join(args, " "), Keys: redisKeys(args[0], args[1:]), TTL: redisTTL(args)}
 	script := func(reference, source string) {
 		m.Scripts = []Script{{Lua, reference, source}}
 		r.scripts.byHash.Store(fmt.Sprintf("%x", sha1.Sum([]byte(source))), source)

@@ -32,6 +32,7 @@ const (
 type Message struct {
 	Text    string
 	Kind    Kind
+	Keys    []string // that a request to Redis names
 	Scripts []Script
 	TTL     time.Duration // the lease or session that a request asks for, or 0
 	Request *Message      // that a response answers; nil for a notification
@@ -163,6 +164,7 @@ func join(messages []*Message) *Message {
 	for _, m := range messages {
 		texts = append(texts, m.Text)
 		joined.Request = cmp.Or(joined.Request, m.Request)
+		joined.Keys = append(joined.Keys, m.Keys...)
 		joined.Scripts = append(joined.Scripts, m.Scripts...)
 		joined.Kind, joined.TTL = min(joined.Kind, m.Kind), max(joined.TTL, m.TTL)
 	}
