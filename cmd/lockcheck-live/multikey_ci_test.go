@@ -58,7 +58,7 @@ func testInterruptAfterConfirmation(t *testing.T) {
 		if status != 1 || !want.MatchString(stdout.String()) {
 			t.Fatalf("exit status %d:\n%s%s", status, &stderr.text, &stdout)
 		}
-		if report := readFile(t, file, ""); !strings.Contains(report, `failures="1" errors="8"`) {
+		if report := readFile(t, file, ""); !strings.Contains(report, `failures="1"`) || !strings.Contains(report, `<error message="the test was interrupted"`) {
 			t.Errorf("got the report:\n%s", report)
 		}
 		return

@@ -70,7 +70,7 @@ func (r *run) playReap(a, b *client) {
 	r.operate(func() error { return r.deleteKeys(a.lock) })
 
 	// Once A's lease is over, its other keys have expired too, and its release shows nothing.
-	leaseEnd := r.firstRequest(a.name) + r.leases(0.9)
+	leaseEnd := r.leaseStart(a) + r.leases(0.9)
 	tooLate := func(at time.Duration) bool { return at > leaseEnd && !r.traits.Background }
 	const late = "A's lease ended before it could release a lock that B held; use a longer --lease or fewer --jobs"
 
@@ -81,20 +81,41 @@ func (r *run) playReap(a, b *client) {
 		return
 	}
 	r.await(leaseEnd-r.now(), func() bool { return !b.acquires() })
-	if b.grant == nil || !a.holds() {
+	if b.acquires() && slices.ContainsFunc(b.exchanges, r.overdue) { // the server is starved
+		r.inconclusive = late
+		return
+	}
+	if b.grant == nil || a.phase != holding {
 		r.unreached = true
 		return
 	}
 
 	r.release(a)
 	r.awaitRelease(a, b)
-	if i := slices.IndexFunc(a.exchanges, func(x *exchange) bool { return x.phase == releasing && x.novel() }); i >= 0 {
-		first := a.exchanges[i]
-		if tooLate(max(first.sent, first.answered)) {
-			r.inconclusive = late
-		}
+	if tooLate(r.releaseTime(a)) {
+		r.inconclusive = late
 	}
 	r.probe(a, b)
+}
+
+// leaseStart returns a time at which a holder's first lease had not begun yet.
+func (r *run) leaseStart(c *client) time.Duration {
+	start := r.firstRequest(c.name)
+	if c.traits.Validity { // a slow call may end with a renewal
+		start = max(start, min(c.grant.until-r.Lease, c.grant.at))
+	}
+	return start
+}
+
+// releaseTime returns by when a server had run the first request of a client's release. If the
+// client has sent none, it is when it was told to release.
+func (r *run) releaseTime(c *client) time.Duration {
+	for _, x := range c.exchanges {
+		if x.phase == releasing && x.novel() {
+			return max(x.sent, x.answered)
+		}
+	}
+	return r.find(c.name, toldRelease).at
 }
 
 func (r *run) deleteKeys(lock string) error {
