@@ -174,9 +174,14 @@ func (v *view) selectLocks() {
 	}
 
 	// A line selects one lock. If it is that of a constant, the lock is the one that uses it.
+	hasSelectedLine := func(key *configfile.Key) bool {
+		c, isKept := kept[key]
+		return isKept && v.selection.hasLine(c)
+	}
 	isOnLine := func(l lock) bool {
 		lease, hasLease := kept[l.key]
-		return v.selection.hasLine(l.call()) || hasLease && v.selection.hasLine(lease)
+		usesSelectedConstant := hasLease && slices.ContainsFunc(lease.uses(), hasSelectedLine)
+		return v.selection.hasLine(l.call()) || hasSelectedLine(l.key) || usesSelectedConstant
 	}
 	v.lineSelectsLock = slices.ContainsFunc(v.locks, isOnLine)
 	selectsLine := v.lineSelectsLock || slices.ContainsFunc(v.kept, v.selection.hasLine)

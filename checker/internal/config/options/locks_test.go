@@ -476,5 +476,15 @@ func TestValuesBesideLockCalls(t *testing.T) {
 		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "a.py:2: set.ex is computed | 'a.py#L1'"),
 		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "?a.py:2: | cannot compute | \n--ttl 9s;").and("b.yml", "EX: 9"),
 		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, **o)", "--ttl 5s | !caveat").with("--ttl=5s"),
+		one("node-redlock", "a.ts#L1", "const LOCK_DURATION = 9000\nredlock.acquire(a, 5000)\nredlock.acquire(b, LOCK_DURATION)", "--ttl 9000ms | not selected: a.ts:2"),
+		one("redis-py", "a.py#L3", "r.lock('a', 5)\nr.lock('b',\n  timeout=9)", "--ttl 9s | not selected: a.py:1"),
+		one("redis-py", "a.py#L1", "app_lock('b', timeout=2)\nr.lock('a', **options)", "--ttl 2s | not selected: a.py:2"),
+		one("redis", "a.py#L1", "r.set(a, t, nx=True, ex=9)\napp_lock('b', ex=2)", "--ttl 9s | alternatives: none."),
+		redisPy("r.lock('a', 9)\nLOCK_TIMEOUT = 'soon'\nprint(LOCK_TIMEOUT)", "--ttl 9s | !caveat"),
+		redisPy("lock = r.lock('a', 9)\nf(lock.extend, lock, extend(1))", "--ttl 9s | !may renew"),
+		nodeRedlock("const lock = await redlock.acquire(keys, 9000)\nlock.extend(1)", "--extend checked --ttl 9000ms | !may renew").with("--extend=checked"),
+		redisson("RLock l;\nl.lock();", " | so the default applies").and("a.yml", "lockWatchdogTimeout: 9000").and("b.yml", "lockWatchdogTimeout: null"),
+		one("redis", "a.py", "r.set('job', t, nx=True, px=100)\nr.set('b', t, nx=True, ex=9)", "?a.py:1: | Its key is job. | 100ms instead").and("b.yml", "EX: 9").pinned("read EX"),
+		redisPy("x = 1", "a.py, A.java: no option found | !check redisson").and("A.java", "import org.redisson.*;\nall.forEach(RLock::lock);"),
 	)
 }
