@@ -78,6 +78,12 @@ func TestValuesInEachFormat(t *testing.T) {
 		{"a.sh", "run --ttl\nrun --ttl --v\nrun ttl 5\nset ttl = 6\nset ttl =", "1:true, 2:true, 4:6"},
 		{"a.sh", "run OPTS='-Dttl=5' OPTS=ttl=6", "1:5"},
 		{"a.sh", "run --ttl {{ .a | b }}\nrun --ttl <%= a %>", "1: placeholder, 2: placeholder"},
+		{"a.toml", "a = \"\"\"\nb: 1\nttl: 5\n\"\"\"", "3:5"},
+		{"a.yml", "a: \"b: |\\n  c: 1\\n  ttl: 5\\n\"", "1:5"},
+		{"a.yml", "help: |\n  a.json: |\n    {[\n    ttl=5\n", "4:5 mention"},
+		{"a.yml", "a.json: |\n  {[\n  ttl=5\n", "3:5"},
+		{"a.yml", "a: b\n  c\n\n\td: 1", "a.yml:4: invalid YAML: a tab in the indentation; use spaces"},
+		{"a.properties", "a=1\nttl=5\\", "2:5"},
 	})
 }
 
@@ -128,6 +134,17 @@ func TestValuesInCode(t *testing.T) {
 		{"a.rb", "x = a %(b\nttl = 5\nx = ?#; ttl = 6\nx = a ?# ttl = 1\n1 : 2", "2:5, 3:6"},
 		{"a.py", "x = '''\nttl=5'''\nf(\n'''ttl=6''')\nx = \\\n'''ttl=7'''", "2:5, 4:6, 6:7"},
 		{"a.java", "/**/ ttl = 5; /*/ ttl = 1 */", "1:5"},
+		{"a.kt", "ttl = 0.seconds\nttl = Duration.ofSeconds(\"a\")\nttl = timedelta(seconds + 5)", "1:0, 2: computed, 3: computed"},
+		{"a.go", "ttl := (\"5s\")\nttl := (1.5)\nttl := int(Duration + 5)", "1:5s, 2:1.5, 3: computed"},
+		{"a.go", "ttl := f.DurationP(\"a\", time.Minute)\nf.DurationP(\"ttl\", time.Hour)", "1:1m default, 2:1h default"},
+		{"a.go", "Load(&ttl, \"a\", 5)", ""},
+		{"a.py", "x = {a, ttl}\nx = ['ttl': 5]", ""},
+		{"a.py", "x = r'''ttl=5'''\nf()\nr'''ttl=6'''", "1:5"},
+		{"a.js", "ttl = 5 do\nf('ttl:5')\nttl >>>= 1", "1: computed, 2:5 mention, 3: computed"},
+		{"a.js", "ttl = '" + strings.Repeat("x", maxKeyLength) + "'", "1:" + strings.Repeat("x", maxKeyLength)},
+		{"a.js", "ttl = " + strings.Repeat("5", maxKeyLength) + "\nttl = " + strings.Repeat("5", maxKeyLength+1), "1:" + strings.Repeat("5", maxKeyLength) + ", 2: computed"},
+		{"a.js", "ttl = 1 * 0." + strings.Repeat("0", 18) + "1", "1: computed"},
+		{"a.rb", "x = %(it's)\nttl = 5\nttl !(6)", "2:5"},
 	})
 }
 

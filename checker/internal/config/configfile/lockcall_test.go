@@ -59,6 +59,16 @@ func TestWhoseCallItIs(t *testing.T) {
 		{"a.ts", "import Redis from 'ioredis'\nconst o = {r: Redis}\nr.setnx(k, t)", "unsure"},
 		{"a.kt", "import org.redisson.api.RLock as L\nfun f(l: L) { l.lock() }", "absent"},
 		{"a.js", "import 'redlock'\nredlock.acquire(a, {b: 1})\nredlock.acquire(a, async function() {})\nredlock.acquire(a, ...b)\nredlock.acquire(a, b = 1)", "hidden"},
+		{"a.py", "import redis\ndef f():\n    return (redis.Redis()).lock('a')", "absent"},
+		{"a.py", "import redis\nr = redis.Redis()\nif a: pass\nelse: r = Fake()\nr.lock('a')", "unsure"},
+		{"a.py", "from . import redis\nredis.Redis().lock('a')", "unsure"},
+		{"a.py", "class A:\n    def lock(self): pass\n    def f(self): a.self.lock('a', 5)", "5"},
+		{"a.js", "const Redis = require(name)\nconst b = require\nnew Redis().setnx(k, t)", "unsure"},
+		{"a.js", "import Other\nimport Redis from 'ioredis'\nnew Other().setnx(k, t)", "unsure"},
+		{"a.js", "redlock.using<A<B> >(keys, 5, f)", "5"},
+		{"a.php", "<?php class A { use App\\Cache; }\nCache::lock('a')->get();", "absent"},
+		{"a.php", "<?php App\\Cache::lock('a')->get();", "unsure"},
+		{"a.php", "<?php f(\\Cache::lock('a'));", "absent"},
 	})
 }
 
@@ -87,6 +97,16 @@ func TestUsesOfLockObject(t *testing.T) {
 		{"A.java", java + "run(getLock(a), c.getLock, channel.getChannel().getLock(a));\n}", ""},
 		{"A.java", "void f() {\n  run(c.getLock(a));\n}", ""},
 		{"a.rb", "m.lock 'a', 5\nm.lock 'a'\nm.lock\nb, c = 1, 2", "unread"},
+		{"a.py", python + "all[0] = r.lock('a')\n    all.locked()", "absent"},
+		{"a.py", "import redis\nr = redis.Redis()\nl: Lock = r.lock('a')\nl.locked()", "absent"},
+		{"a.py", "from redis.lock import Lock\nmake = Lock\nf()", "unread"},
+		{"a.py", "from redis.lock import Lock\nx = Union[A, Lock, B]\nf(Lock.x)", ""},
+		{"a.py", "from threading import Lock\nf(Lock)", ""},
+		{"a.py", "from kazoo.client import KazooClient\nf(KazooClient)", ""},
+		{"a.py", python + "g = r.set\n    all[r.set, 'NX']", ""},
+		{"a.php", "<?php class A extends WithoutOverlapping {}", "unread"},
+		{"a.rb", "all[0].lock('a', 5)\nf(rows[0].lock)\nm.lock , 1", "5"},
+		{"A.java", java + "RLock l = c.getLock(a);\n  run(l);\n  run(l);\n}", "unread"},
 	})
 }
 
@@ -104,4 +124,44 @@ func TestArithmeticInLease(t *testing.T) {
 		{"a.py", "T = 5\nfrom local import *\nr.lock('a', T + 1)", "computed"},
 		{"a.rb", "m.lock('a', 5.seconds + 1)", "computed"},
 	})
+}
+
+func TestWhereLeaseMayHide(t *testing.T) {
+	const (
+		node    = "import Redis from 'ioredis'\nconst r = new Redis()\n"
+		redsync = "import \"github.com/go-redsync/redsync/v4\"\nvar m = redsync.New(p).NewMutex(a, "
+	)
+	checkLocks(t, []sample{
+		{"a.js", node + "r.set(k, t, 'NX', 'EXAT', '5')", "hidden"},
+		{"a.js", node + "r.set(k, t, 'NX', 'E' + unit)", "hidden"},
+		{"a.js", node + "r.set(k, t, 'NX', 'EX')", "absent"},
+		{"a.js", node + "r.set(k, t, {NX: true, GET: get})", "absent"},
+		{"a.js", node + "r.set(k, t, {...o}, {NX: true})", "hidden"},
+		{"a.js", node + "r.set(k, t, {NX: true}, [[['EX', 5]]])", "hidden"},
+		{"a.js", node + "r.call('NX', 'SET')", "absent"},
+		{"a.js", "redlock.acquire(...args)", "hidden"},
+		{"a.go", redsync + "redsync.Other)", "hidden"},
+		{"a.go", "l.Obtain(ctx, key, *ttl, nil)", "computed"},
+		{"a.go", "// redislock\nl.Obtain(ctx, key, time.Minute, options...)", "hidden"},
+		{"a.go", "c.Do(\"SET\", k, v, \"NX\", \"EX\", int(ttl/time.Second))", "computed"},
+		{"a.py", "r.lock('a', os.getenv('T', 0))\nr.lock('a', 'b')\nr.lock(*a, 5)", "0 default, b, hidden"},
+		{"a.php", "<?php return array(new WithoutOverlapping('a'));", "absent"},
+		{"a.php", "<?php f(new WithoutOverlapping('a'), 1);", "later"},
+		{"a.php", "<?php return (new WithoutOverlapping('a'))->expireAfter(5);", "5"},
+		{"a.php", "<?php return [(new WithoutOverlapping('a'))->expireAfter(5, 6)];", "later"},
+		{"a.php", "<?php return [(new WithoutOverlapping('a'))->key];", "later"},
+	})
+}
+
+func TestConstantTokenIsMisuse(t *testing.T) {
+	const obtain = "\nl.Obtain(ctx, key, time.Minute, o) // redislock"
+	for text, want := range map[string]Misuse{
+		`o := &Options{Token: "a"}; f(o.Token)`:    SharedValue,
+		`o := &Options{Token: "a"}; o.Token += id`: NoMisuse,
+		`var t = "a"; o := &Options{Token: t}`:     NoMisuse,
+	} {
+		if document, err := Parse("a.go", text+obtain); err != nil || document.Locks[0].Misuse != want {
+			t.Errorf("%q: got %+v, %v", text, document.Locks, err)
+		}
+	}
 }

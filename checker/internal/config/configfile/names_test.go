@@ -42,5 +42,40 @@ func TestNamesThatStandForValue(t *testing.T) {
 		{"a.rb", "t = 5\nall.each { |t| f(ttl: t) }", computed},
 		{"a.rb", "t = 5\nall.each { |t, a| f(ttl: t) }", computed},
 		{"a.php", "<?php other('T', 5);\nf(ttl: T);", computed},
+		{"a.rb", "t = 5\nall.each { |a, t| f(ttl: t) }", computed},
+		{"a.js", "const T = 5\nconst g = ({T: a}) => f({ttl: T})", constant},
+		{"a.js", "const T = 5\nfor (T; a; b) { f({ttl: T}) }", constant},
+		{"a.js", "const T = 5\nfor (a of T) { f({ttl: T}) }", constant},
 	})
+}
+
+// A constant that nothing uses sets nothing, and one that a parameter hides may not be the value.
+func TestBindings(t *testing.T) {
+	const main = "\nfunc main() {\n\t"
+	for _, c := range []struct {
+		name, text string
+		want       Binding
+	}{
+		{"a.py", "ttl = 5\ndef f(ttl): pass", Shadowed},
+		{"a.js", "function g() { const ttl = 5 }\nfunction f(ttl) {}", Shadowed},
+		{"a.js", "function g() { let ttl = 5 }\nfunction f(ttl) {}", Used},
+		{"a.java", "long ttl = 5;\nvoid f(long ttl) {}", Used},
+		{"a.java", "final long ttl = 5;\nvoid f(long ttl) {}", Shadowed},
+		{"a.java", "final int ttl = 5;\nswitch (a) { case ttl -> f(); }", Used},
+		{"a.scala", "val ttl = 5\nx match { case ttl => 1 }", Used},
+		{"a.kt", "val ttl = 5\nwhen (a) { ttl -> 1 }", Used},
+		{"a.go", "ttl := 5\n_ = ttl", Unused},
+		{"a.go", "ttl := 5\na = ttl", Used},
+		{"a.go", "ttl := 5\nreturn ttl\ntime.Sleep(1)", Used},
+		{"a.go", "var ttl int" + main + "flag.IntVar(&ttl, \"a\", 5, \"\")\n}", Unreachable},
+		{"a.go", "var ttl int" + main + "flag.IntVar(&ttl, name, 5, name)\n}", Unreachable},
+		{"a.go", "var ttl int" + main + "flag.IntVar(&ttl, \"a\", 5, \"\")\n\tflag.VisitAll(f)\n}", Unused},
+		{"a.go", main + "_ = flag.Int(\"ttl\", 5, \"\")\n}", Undeclared},
+		{"a.go", main + "o.a = flag.Int(\"ttl\", 5, \"\")\n}", Undeclared},
+		{"a.go", main + "o[0] = flag.Int(\"ttl\", 5, \"\")\n}", Undeclared},
+	} {
+		if _, settings := settingsCalledTTL(t, c.name, c.text); len(settings) == 0 || settings[0].Binding != c.want {
+			t.Errorf("%q: got %+v, want %v", c.text, settings, c.want)
+		}
+	}
 }

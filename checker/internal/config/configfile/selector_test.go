@@ -41,6 +41,7 @@ func TestSelector(t *testing.T) {
 		{"a.js", "const a = {\n  ttl: 1\n}\nfor (b of c) {\n  g({ttl: 2})\n}", "for", ""},
 		{"a.kt", "object A {\n  val b = g(ttl = 1)\n}\nval b = g(ttl = 2)", "A.b", "1/2"},
 		{"a.rb", "module A\n  def self.b\n    g(ttl: 1)\n  end\nend", "A", "1/2"},
+		{"a.yml", "webAttl: 1\nwebZttl: 2\nweb0ttl: 3", "web", "1/1 2/1"},
 	} {
 		document, settings := settingsCalledTTL(t, c.name, c.text)
 		selector := document.Outline().Selector(Steps(c.selector))
@@ -73,6 +74,7 @@ func TestMarksOfSettings(t *testing.T) {
 		{"a.tf", "resource \"aws_lambda_function\" \"f\" {\n  ttl = 1\n}", "job f"},
 		{"a.yml", "'%dev': {ttl: 1}\na: {'%dev': {ttl: 2}}", "for dev; "},
 		{"a.yml", "spring: {profiles: ''}\nttl: 1\n---\na: {spring: {profiles: dev}}\nttl: 2", "; "},
+		{"a.yml", "&a {ttl: 1}", ""},
 	} {
 		_, settings := settingsCalledTTL(t, c.name, c.text)
 		var marks []string
@@ -105,4 +107,26 @@ func markOf(s Setting) string {
 		return "for " + s.Part.Condition()
 	}
 	return ""
+}
+
+func TestSameResource(t *testing.T) {
+	pod := &Part{Kind: "Pod", Name: "a", Namespace: "x"}
+	for other, want := range map[*Part]bool{
+		{Kind: "Pod", Name: "a"}: true, {Kind: "Job", Name: "a"}: false, {Kind: "Pod", Name: "b"}: false, {Kind: "Pod", Name: "a", Namespace: "y"}: false,
+	} {
+		if pod.SameResource(other) != want || other.SameResource(pod) != want {
+			t.Errorf("%+v: want %t", other, want)
+		}
+	}
+}
+
+// A name that a template fills in selects nothing.
+func TestResourceNames(t *testing.T) {
+	for part, want := range map[*Part]string{
+		{Kind: "Pod", Name: "a", Namespace: "x"}: "Pod/a Pod/x/a", {Kind: "Pod", Name: "a", Namespace: "${X}"}: "Pod/a", {Kind: "Pod", Name: "${A}"}: "", {}: "",
+	} {
+		if got := strings.Join(part.ResourceNames(), " "); got != want {
+			t.Errorf("%+v: got %q, want %q", part, got, want)
+		}
+	}
 }

@@ -51,7 +51,7 @@ type doubt struct {
 // doubt records one, unless an earlier one has the same effect.
 func (s *Settings) doubt(lost, added []candidate, reason func() *report.SourceError) {
 	sameOption := func(c, d candidate) bool { return c.option.Name == d.option.Name }
-	if len(lost) > 0 && !slices.ContainsFunc(s.doubts, func(d doubt) bool {
+	if !slices.ContainsFunc(s.doubts, func(d doubt) bool {
 		return added == nil && d.added == nil && slices.EqualFunc(d.lost, lost, sameOption)
 	}) {
 		s.doubts = append(s.doubts, doubt{reason(), lost, added})

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report/phrase"
 )
 
 // maxChoices is the number of alternatives that a message lists.
@@ -254,14 +255,14 @@ func (r *reader) arguments(changed map[*file][]string) (all []string) {
 	return all
 }
 
-// listed joins the first items of a list, each formatted if format is set.
-func listed(items []string, format func(string) string, separator string) string {
-	shown := slices.Clone(items[:min(len(items), maxChoices)])
-	for i := 0; i < len(shown) && format != nil; i++ {
-		shown[i] = format(shown[i])
+// listed joins the first names of a list.
+func listed(names []string) string {
+	var shown []string
+	for _, name := range names[:min(len(names), maxChoices)] {
+		shown = append(shown, phrase.Quote(name))
 	}
-	if len(items) > len(shown) {
+	if len(names) > len(shown) {
 		shown = append(shown, "another")
 	}
-	return strings.Join(shown, separator)
+	return strings.Join(shown, ", ")
 }

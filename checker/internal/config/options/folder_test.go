@@ -156,6 +156,22 @@ func TestValuesOfOtherFiles(t *testing.T) {
 		compose("environment: ['LEASE_DURATION=${T:-60s}']", ".env", "T=", silent),
 		compose("environment: [LEASE_DURATION=60s]", ".env", "RETRY_PERIOD=9s", warns+" | alternatives: none."),
 		{"redisson", map[string]string{"a.yml": "lockWatchdogTimeout: 9000\nspring.config.import: b.yml", "b.yml": "lockWatchdogTimeout: 1000"}, "a.yml", warns + " | alternatives: --ttl 1s."},
+		beside("e:", warns),
+		beside("e: {leaseDuration: }", warns),
+		beside("leaderElect: null", silent),
+		beside("leaderElect: ${ON}", silent),
+		beside("version: 1\nchecks: [a]\ne: {leaseDuration: 9s}", warns),
+		beside("version: 1\nprotocol: a\ne: {leaseDuration: 9s}", warns),
+		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000", "b.yml": "stalledInterval: 1"}, "a.yml", warns},
+		{"shedlock-redis", map[string]string{"a.yml": "lockAtMostFor: 9s", "b.yml": "lockAtLeastFor: 1s"}, "a.yml", "--ttl 9s"},
+		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: b.yml", "b.yml": "stalledInterval: 1"}, "a.yml", warns + " | alternatives: unknown."},
+		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: d/b.yml", "d/b.yml": "lockDuration: 1"}, "a.yml", "?a.yml loads another value | alternatives: --ttl 1ms."},
+		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: a.yml"}, "a.yml", "--ttl 9s | !caveat"},
+		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: ${F:b.yml}", "b.yml": "a: 1"}, "a.yml", "--ttl 9s | loads settings that were not read"},
+		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\n---\nspring.profiles: dev\nspring.config.import: b.yml"}, "a.yml#default", "--ttl 9s | !caveat"},
+		{k8s, map[string]string{"a.yml": service("environment: [LEASE_DURATION=60s]\n  db: {env_file: w.env}")}, "a.yml#web", silent + " | !env_file"},
+		compose("environment: ['LEASE_DURATION=${T:-60s}']", "b.yml", "env: {T: 9s}", silent),
+		compose("environment: ['LEASE_DURATION=${T:-60s}']", "b.env", "T=${T:-9s}", silent),
 	} {
 		var files []string
 		for name, text := range s.files {

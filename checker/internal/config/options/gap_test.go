@@ -55,6 +55,16 @@ func TestComponentsAreNotMerged(t *testing.T) {
 		one(k8s, "a.yml", "- {op: add, path: /args/-, value: --lease-duration=70s}\n- {op: add, path: /election, value: {"+rest+"}}", all),
 		one("patroni", "a.yml", "bootstrap: {dcs: {ttl: 50, loop_wait: 5}}\nwatchdog: {safety_margin: 7}", "--loop-wait 5s --safety-margin 7s --ttl 50s"),
 		one(k8s, "a.yml", "services:\n  a: {image: p, command: [elect, --lease-duration=70s]}\n  b: {image: p, command: [serve]}\n  c: {image: q}", "--lease-duration 70s"),
+		one(k8s, "a.yml", "api: {election: {"+rest+"}, extraEnv: {leaseDuration: 70s}}", all),
+		one(k8s, "a.yml", "api: {election: {"+rest+"}, OPTS: -DleaseDuration=70s}", all),
+		one(k8s, "a.yml", "api: {env: {"+rest+"}}\nweb: {env: {election: {leaseDuration: 70s}}}", "?a.yml:2:"+lacks),
+		one(k8s, "a.yml", deployment("a, namespace: x", "{name: m, args: [--retry-period=4s]}")+"---\n"+deployment("a, namespace: y", "{name: m, args: [--lease-duration=70s]}"), "?a.yml:"+lacks),
+		one(k8s, "a.yml", deployment("a, namespace: x", "{name: m, args: [--retry-period=4s, --lease-duration=70s]}"), "--lease-duration 70s --retry-period 4s"),
+		two(k8s, ".yml", deployment("a, namespace: x", "{name: m, args: [--retry-period=4s]}"), deployment("a", "{name: m, env: [{name: LEASE_DURATION, value: 70s}]}"), "--lease-duration 70s --retry-period 4s"),
+		one(k8s, "a.yml", "containers: {"+rest+", leaseDuration: 70s}", all),
+		one(k8s, "a.yml", "args: [--retry-period=4s]\n---\n"+configMap("{leaseDuration: 70s}"), "--lease-duration 70s --retry-period 4s"),
+		one(k8s, "a.yml", "global: {a: {retryPeriod: 4s}, lock: {a: {leaseDuration: 70s}}}", "?a.yml:1:"+lacks),
+		one(k8s, "a.yml#L1", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s}", "--lease-duration 70s --retry-period 4s"),
 	} {
 		s.check(t)
 	}

@@ -136,6 +136,11 @@ func TestPrecedence(t *testing.T) {
 		one("pg-advisory", "a.conf", "tcp_keepalives_idle = 010", "a.conf:1: tcp_keepalives_idle: a number with a leading 0"),
 		one("patroni", "a.yml", "loop_wait: 05", "--loop-wait 5s"),
 		one("bullmq", "a.yml", "a: {stalledInterval: 1000}\nb: {stalledInterval: 9000}", "a.yml:2: b.stalledInterval 9000 conflicts"),
+		one(k8s, "a.yml", "e: {retryPeriod: 5s}\nprobeLeaseDuration: 9s\nprobeRenewDeadline: 3s", "?a.yml: | --lease-duration 9s --renew-deadline 3s"),
+		one(k8s, "a.go", "c := C{RetryPeriod: time.Second}\nd := D{ProbeLeaseDuration: time.Minute}", "--lease-duration 1m --retry-period 1s"),
+		one(k8s, "a.yml", "retryPeriod: 5s\nrenewRetryPeriod: 9s", "--retry-period 5s | only ends like"),
+		one(k8s, "a.go", "const leaseDuration = time.Minute\nvar c = C{LeaseDuration: time.Minute, RetryPeriod: time.Second}", "--lease-duration 1m --retry-period 1s"),
+		one("shedlock-jdbc", "A.kt", strings.Replace(jobs, "10m", "2h", 1)+"}", "--lock-at-most-for 2h | !is the default"),
 	} {
 		s.check(t)
 	}
@@ -160,5 +165,9 @@ func TestVariables(t *testing.T) {
 		yaml(service("command: --lease-duration=${T:-5s}"), "--lease-duration 5s").and("b.ini", "[a]\nT=9s"),
 		yaml(service("command: --lease-duration=${T:-5s}"), "--lease-duration 5s").and(".env", "t=9s"),
 		yaml(deployment("a", "{name: m, args: [--lease-duration=$(T)]}")+"---\n"+configMap("T: 9s"), "--lease-duration 9s"),
+		yaml(service("command: --lease-duration=${a.t:5s}\na: {t: 9s}"), "--lease-duration 9s"),
+		yaml("containers: [{name: m, args: [--lease-duration=$(T)]}, {name: n, env: {T: 9s}}]", "--lease-duration 9s"),
+		yaml("containers: [{name: m, args: [--lease-duration=$(T)]}, {name: n, env: {T: 9s}}]\napiVersion: v1\nkind: Pod", unresolved),
+		yaml("leaseDuration: ${T:5s}", "--lease-duration 5s").and("b.py", "x.T()"),
 	)
 }

@@ -40,6 +40,8 @@ func TestLoopOptions(t *testing.T) {
 		one("bullmq", "a.js", "f({lockDuration: 9000, skipStalledCheck: g()})", "--ttl 9s | is set elsewhere | loop: --skipStalledCheck true"),
 		one("k8s-lease", "a.yml", "leaseDuration: 9s\nleaderElect: ${ON}", "--lease-duration 9s | The result assumes that it is true."+noLoop),
 		one("shedlock-redis", "a.yml", "lockAtMostFor: 9s\nlockAtLeastFor: ${T}", "--ttl 9s | !caveat"),
+		yaml("", " | loop: --pingConnectionInterval unknown").with("--pingConnectionInterval=unknown"),
+		redisson("RLock l;\nl.lock();", "A.java:3: | add the file that sets the default").and("b.yml#a", "a: {port: 1}\nb: {pingConnectionInterval: 1}"),
 	)
 }
 
@@ -65,5 +67,13 @@ func TestLenientSettings(t *testing.T) {
 		dynamo("leaseDuration: 20\nsafeTimeWithoutHeartbeat: 5s", "--lease-duration 20s --safe-time 1s | !is --safe-time 5s").with("--safe-time=1s"),
 		dynamo("leaseDuration: 20\nsafeTimeWithoutHeartbeat: ${T}", "--lease-duration 20s"),
 		dynamo("safeTimeWithoutHeartbeat: 5s", "a.yml: no option found"),
+		patroni("note: try consul.port=1", "--ttl 20s | !caveat"),
+		patroni("note: try etcd3.hosts=1", "--ttl 20s | !caveat"),
+		one("patroni", "a.yml#dcs", "dcs: {ttl: 20}\nconsul: {host: a}\netcd3: {hosts: [a, b, c]}", "--ttl 20s | !caveat"),
+		patroni("etcd3: {host: [a, b, c]}", "--ttl 20s | does not show how many"),
+		patroni("etcd3: {hosts: [a, b, c]}\netcd: {hosts: [d, e, f]}", "--etcd-round 3s --ttl 20s | a.yml:2: etcd3.hosts"),
+		patroni("etcd3: {hosts: [a, b, c, d]}", "--etcd-round 4s --ttl 20s").and("b.yml", "etcd: {hosts: [a, b, c]}"),
+		patroni("etcd3: {hosts: [a, b, c, d]}", "--etcd-round 4s --ttl 20s").and("b.sh", "etcd3.hosts=a,b,c"),
+		one("patroni", "a.sh", "etcd3.hosts=a,b,c,d", "--etcd-round 4s --ttl 20s").and("b.yml", "ttl: 20\netcd3: {hosts: [a, b, c]}"),
 	)
 }

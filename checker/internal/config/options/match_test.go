@@ -39,6 +39,13 @@ func TestNamesAndUnits(t *testing.T) {
 		one("sqs", "a.yml", "functions: {f: {db: {timeout: 9}}}", none),
 		one("sqs", "a.yml", "Resources: {F: {Type: 'AWS::Lambda::Function', Properties: {Timeout: 9}}}", "--work 9s | of the job F"),
 		one("sqs", "a.yml", "Resources: {F: {Type: 'AWS::EC2::Instance', Properties: {Timeout: 9}}}", none),
+		one("curator", "a.yml", "zookeeper: {physics: {tickTime: 500}}", "--max-session-timeout 10s --min-session-timeout 1s --tick 500ms"),
+
+		// A getter, or the name of a flag, sets nothing.
+		one("shedlock-jdbc", "A.java", "f(lockAtMostFor = \"9s\", c.lockAtLeastFor(), c.isUsingDbTime());", "--lock-at-most-for 9s"),
+		one("patroni", "a.py", "f(loop_wait=5, a=c.watchdog.mode())", "--loop-wait 5s"),
+		one(k8s, "a.go", "c := C{RetryPeriod: time.Second, LeaseDuration: \"the lease-duration\"}", "a.go:1: LeaseDuration: want a duration"),
+		one(k8s, "a.yml", "leaseDuration: 9s\nnote: try leaseDuration=9s leaderElect=1 retryPeriod=more", "--lease-duration 9s | !mentions"),
 	)
 }
 
@@ -76,6 +83,12 @@ func TestLookalikes(t *testing.T) {
 		one("redis-py", "a.py", "r.lock('a', 9)\nLOCK_TTL = 5", "--ttl 9s"),
 		one("redis-py", "a.py", "LOCK_TTL = 5", "a.py:1: LOCK_TTL resembles"),
 		one("redis-py", "a.py", "CACHE_TTL = 5", "a.py: no option found"),
+		lease("leaseDuratoin: 9s\nrenewDeadlin: 9s", "a.yml:2: leaseDuratoin"),
+		one("symfony", "a.yml", "lock: {ttl: {a: 1}}", "a.yml: no option found"),
+		one(k8s, "a.yml", "retryPeriod: 1s\n"+service("environment: [LEASE_DURATION_OVERRIDE]"), "a.yml:4: | resembles"),
+		one(k8s, "a.yml", service("environment: [RETRY_PERIOD=1s]\n  db: {environment: [LEASE_DURATION_OVERRIDE]}"), leaseUnset),
+		one(k8s, "a.yml", service("environment: [RETRY_PERIOD=1s]\nx: {a: {LEASE_DURATION_OVERRIDE: '${LEASE_DURATION_OVERRIDE}'}}"), "a.yml:4: | resembles"),
+		one(k8s, "a.yml", service("environment: [LEASE_DURATION_OVERRIDE]"), "a.yml:3: | resembles"),
 	)
 }
 
@@ -94,5 +107,12 @@ func TestLimitOfValues(t *testing.T) {
 		one("k8s-lease", "a.env", lines("LEASE_DURATION=%ds", 101), "a.env:101: the options have more than 100 different values").with(flag),
 		one("k8s-lease", "a.env", lines("LEASE_DURATION=${T%d}", 100), "--lease-duration 9s").with(flag),
 		one("k8s-lease", "a.env", lines("LEASE_DURATION=${T%d}", 101), "a.env:101: the options have more than 100 different variables").with(flag),
+		one("redisson", "a.yml", "lockWatchdogTimeout: 9000\n"+lines("---\nspring.profiles: p%d", 99), "--ttl 9s"),
+		one("redisson", "a.yml", "lockWatchdogTimeout: 9000\n"+lines("---\nspring.profiles: p%d", 100), "a.yml: more than 100 profiles"),
+		one("redisson", "a.yml", "lockWatchdogTimeout: 9000\nspring.profiles.include:\n"+lines("- p%d", 100), "--ttl 9s"),
+		one("redisson", "a.yml", "lockWatchdogTimeout: 9000\nspring.profiles.include:\n"+lines("- p%d", 102), "a.yml: more than 100 profiles are active"),
+		one("redisson", "a.yml#x", lines("---\nspring.profiles: p%d", 12), "a.yml#x: no key | p12, another"),
+		one("k8s-lease", "a.yml#x", lines("c%d: {leaseDuration: 9s}", 13), "a.yml#x: no key | c12 | !c13"),
+		one("k8s-lease", "a.yml", lines("c%d: {leaseDuration: %[1]ds}", 13), "a.yml:2: | 'a.yml#c12' | !c13"),
 	)
 }

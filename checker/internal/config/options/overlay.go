@@ -52,7 +52,7 @@ type lostSwitch struct {
 // shadows reports whether d is an overlay's setting of c's component, under the option's own name.
 func (v *view) shadows(d, c candidate) bool {
 	isLaterLayer := d.in.isLayer() && c.in.isLayer() && slices.Index(v.files, d.in) > slices.Index(v.files, c.in)
-	if d.option == nil || !isLaterLayer {
+	if !isLaterLayer {
 		return false
 	}
 	s, t := v.site(d), v.site(c)

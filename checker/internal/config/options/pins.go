@@ -151,7 +151,7 @@ func (r *reader) isRead() func(candidate) bool {
 	}
 	v, err := r.agreedView()
 	return func(c candidate) bool {
-		return c.Setting != nil && read[c.Key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)] && !v.unread[c.Key])
+		return read[c.Key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)] && !v.unread[c.Key])
 	}
 }
 

@@ -51,6 +51,17 @@ func TestOccurrences(t *testing.T) {
 
 		{k8s, "a.yml", "args:\n{{- if .a }}\n{{- else }}\n- --lease-duration=9s\n{{- end }}\n- --retry-period=1s\nx: {{ .Values.renewDeadline }}",
 			"args.lease-duration, if .a else = read; args.retry-period = read; Values.renewDeadline = sha256:"},
+		{k8s, "a.yml", "leaseDuration: 9s\n---\nspring.profiles: dev\nleaseDuration: 9s", "leaseDuration = read; leaseDuration, for dev = read"},
+		{k8s, "a.yml", "leaseDuration: 9s\n---\nspring.config.activate.on-cloud-platform: a\nleaseDuration: 9s", "leaseDuration = read; leaseDuration, for a = read"},
+		{k8s, "a.yml#none", "leaseDuration: 9s\n---\nspring.config.activate.on-cloud-platform: a\nleaseDuration: 5s", "leaseDuration = read; leaseDuration, for a = 5s"},
+		{k8s, "a.yml", "leaseDuration: 9s\n---\nspring.profiles: dev\nleaseDuration: 5s", "leaseDuration = read; leaseDuration, for dev = read"},
+		{k8s, "a.yml", "leaseDuration: 9s\nleaseDurationOverride: 5s\n'-': 1", "leaseDuration = read; leaseDurationOverride = 5s"},
+		{k8s, "a.yml", "a@b: {leaseDuration: 9s}", "a@b.leaseDuration = read"},
+		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ .a }}s'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
+		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ f .a }}'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
+		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ .a }}{{ .a }}'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
+		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: ${T:5s}", "a.leaseDuration = read; b.leaseDuration = sha256:"},
+		{"redisson", "a.yml#a", "a: {lockWatchdogTimeout: 1}\nb: {reconnectionDelay: hunter2}", "a.lockWatchdogTimeout = read; b.reconnectionDelay = sha256:"},
 	} {
 		name, selector, _ := strings.Cut(c.name, "#")
 		got := listOccurrences(t, c.product, Folder{Dir: t.TempDir()}, File{Name: name, Text: []byte(c.text), Selector: selector})
@@ -139,6 +150,8 @@ func TestPlacesInFolder(t *testing.T) {
 		{"{{- if .Values.e.on }}\nleaseDuration: 9s\n{{- end }}", "b.yml", "e: {on: true, off: false}\nf: {on: true}", "leaseDuration, if .Values.e.on = read; e.on, as a condition = true"},
 		{"{{- if .Values.e.on }}\nleaseDuration: 9s\n{{- end }}", "b.yml", "e: {on: null}", "leaseDuration, if .Values.e.on = read; e.on, as a condition = null"},
 		{"{{- if .Values.e.on }}\nleaseDuration: 9s\n{{- end }}", "b.yml", "e: {on: hunter2}", "leaseDuration, if .Values.e.on = read"},
+		{"e: {leaseDuration: 9s}", "b.yml", "e:", "e.leaseDuration = read; e = null"},
+		{"args: [--lease-duration=9s]", "b.yml", "args: [--retry-period=5s]", "args.lease-duration = read; args.retry-period = 5s; args (all) = sha256:"},
 	} {
 		writeFiles(t, given, c.text, c.name, c.other)
 		got := listOccurrences(t, "k8s-lease", Folder{Dir: "."}, File{Name: given})

@@ -214,7 +214,7 @@ func (v *view) noteDefault(c, job candidate) {
 	}
 	caveat := ""
 	if users != nil {
-		caveat = fmt.Sprintf("The result does not cover the jobs that use the default %s: %s.", c.option.Name, listed(users, phrase.Quote, ", "))
+		caveat = fmt.Sprintf("The result does not cover the jobs that use the default %s: %s.", c.option.Name, listed(users))
 		if choice := v.choose(c, v.rivals(c)); choice != nil {
 			caveat += " Check them with " + report.ConfigFlags(choice) + "."
 		}

@@ -241,7 +241,7 @@ func (r *reader) validate(f *file, sel selector) error {
 		hint = "; the options are in " + strings.Join(places, ", ")
 	}
 	if r.profiles != nil {
-		hint += "; the profiles are " + listed(r.profiles, phrase.Quote, ", ")
+		hint += "; the profiles are " + listed(r.profiles)
 	}
 	return fmt.Errorf("no key, document, profile or job has that name%s", hint)
 }

@@ -185,5 +185,14 @@ func TestWhatASelectionLeavesOut(t *testing.T) {
 		one("bullmq", "a.yml", "lockDuration: 9000"+dev+"stalledInterval: 1000", "a.yml:4: | every profile"),
 		one("bullmq", "a.yml", "lockDuration: 9000"+dev+"skipStalledCheck: true", "a.yml:4: | every profile"),
 		one("redisson", "a.yml#dev", "spring.profiles: dev\nlockWatchdogTimeout: 1000\n---\nlockWatchdogTimeout: 9000", "a.yml:4: | conflicts"),
+		one(k8s, "a.yml#a", "a: {leaseDuration: 60s, b: {retryPeriod: 1s}}", "?a.yml:1: | is not set beside").with("a.yml#a.b"),
+		one(k8s, "a.yml", "a: {leaseDuration: 60s}\nb: {leaseDuration: 9s}\nc: {leaseDuration: soon}", "a.yml:2: | 'a.yml#a' | !#c"),
+		one(k8s, "a.yml", "a: {b: {c: {d: [{leaseDuration: 60s, x: 1}, {leaseDuration: 9s, x: 1}]}}}", "a.yml:1: | 'a.yml#a.b.c.d.0' | 'a.yml#a.b.c.d.1'"),
+		one("redisson", "a.yml", "lockWatchdogTimeout: 9000\n---\nspring.profiles: a & b\nlockWatchdogTimeout: 9000", "--ttl 9s"),
+		one("redisson", "a.yml#default", "spring.profiles: dev\nspring.profiles.include: a\n---\nlockWatchdogTimeout: 9000\n---\nspring.profiles: a\nlockWatchdogTimeout: 1", "--ttl 9s"),
+		one("redisson", "a.yml#default", "spring.profiles.include: ${MORE}\n---\nspring.profiles: a\nlockWatchdogTimeout: 1", "a.yml:4: | turns on its profile"),
+		one("redisson", "a.yml#none", "lockWatchdogTimeout: 9000\n"+onKubernetes+dev+"port: 1", "--ttl 9s"),
+		one("redisson", "a.yml", "lockWatchdogTimeout: 9000", "a.yml:1: | on every cloud platform | 'b.yml#none'").and("b.yml", "spring.config.activate.on-cloud-platform: a\nlockWatchdogTimeout: null"),
+		one("redis-py", "a.py#L1", "x = 1", "a.py#L1: line 1 sets no option").and("b.py", "r.lock('a')"),
 	)
 }

@@ -45,6 +45,12 @@ func TestUses(t *testing.T) {
 		one(k8s, "a.yml#b", "a: &a {leaseDuration: 9s}\nb: *a", "&a 2:4"),
 		one(k8s, "a.yml#b", "a: &a {leaseDuration: 9s}\nb: {c: 1, <<: *a}", "&a 2:11"),
 		one(k8s, "a.yml#b", "a: &a |\n  run \\\n  --lease-duration=9s\nb: *a", "&a 4:4"),
+		one("symfony", "a.php", "<?php class A { const T = 9; }\n$f->createLock('a', A::T);", "T 2:0"),
+		yaml("leaseDuration: ${LEASE_DURATION}\nretryPeriod: ${T}", "T 2:14 ${T}").and("b.env", "LEASE_DURATION=9s\nT=1s"),
+		yaml("t: &t 9s\nleaseDuration: *t\nretryPeriod: 1s", "&t 2:16 *t"),
+		yaml("t: &t 9s\nleaseDuration: {default: *t}", "&t 2:26 *t"),
+		one(k8s, "a.yml#c", "a: &a 9s\nb: &b {leaseDuration: *a}\nc: *b", "&a 3:4"),
+		one(k8s, "a.yml#c", "a: &a {leaseDuration: 9s}\nb: &b {<<: *a}\nc: *b", "&a 3:4"),
 	} {
 		settings, files := s.request(strings.Fields(s.args))
 		var uses []string

@@ -78,7 +78,7 @@ func rewrite(text string, s report.Source, value string) string {
 }
 
 func TestNotationKeepsToItsStep(t *testing.T) {
-	for text, want := range map[string]string{"45 * 1000": "", "45000": "1500", `"45s"`: "1500ms", `"PT45S"`: "PT1.5S", `"00:00:45"`: "00:00:01.500"} {
+	for text, want := range map[string]string{"45 * 1000": "", "45000": "1500", "0 * 1000": "", `"45 s"`: "", `"45s"`: "1500ms", `"PT45S"`: "PT1.5S", `"00:00:45"`: "00:00:01.500"} {
 		source := onlySource(t, one("bullmq", "a.js", "f({lockDuration: "+text+"})", ""))
 		if got, ok := source.Notation.Write(1500 * time.Millisecond); got != want || ok != (want != "") {
 			t.Errorf("%s: got %q, want %q", text, got, want)
@@ -167,4 +167,12 @@ func FuzzReadFiles(f *testing.F) {
 
 func isPlainASCII(text string) bool {
 	return !strings.ContainsFunc(text, func(r rune) bool { return r > '~' || r < ' ' && r != '\n' })
+}
+
+func TestValueIsNotFoundInsideWord(t *testing.T) {
+	for text, want := range map[string]int{"9": 0, "a9 9": 3, "z9 Z9 A9 9": 9, "09 99 9": 6, "_9 9s 9": 6, "{9": 1, ":9": 1, "@9": 1, "/9": 1, "19": -1} {
+		if got := indexWord(text, "9"); got != want {
+			t.Errorf("%q: got %d, want %d", text, got, want)
+		}
+	}
 }
