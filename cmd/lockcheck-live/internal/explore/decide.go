@@ -97,6 +97,8 @@ func (t *tester) decide(p Property, trials []*trial, undecided string) Finding {
 		}
 	}
 	switch {
+	case p != NoWrongRelease && t.Replay != nil && t.Replay.Reaps():
+		return Finding{Property: p, Status: NotChecked, Reason: "this schedule tests only " + string(NoWrongRelease)}
 	case (p == NoStaleWrite || p == TokensRise) && !t.traits.Tokens && trials != nil:
 		return Finding{Property: p, Status: NotChecked, Reason: "the command prints no token"}
 	case p == ValidOnAcquire && !t.traits.Validity && trials != nil:
@@ -107,8 +109,6 @@ func (t *tester) decide(p Property, trials []*trial, undecided string) Finding {
 		return Finding{Property: p, Status: Undecided, Reason: cmp.Or(doubt, undecided)}
 	case doubt != "":
 		return Finding{Property: p, Status: NotChecked, Reason: doubt}
-	case p != NoWrongRelease && t.Replay != nil && t.Replay.Reaps():
-		return Finding{Property: p, Status: NotChecked, Reason: "this schedule tests only " + string(NoWrongRelease)}
 	case p == ReleaseFrees && t.Replay != nil && t.Replay.workload != handover:
 		return Finding{Property: p, Status: NotChecked, Reason: "it needs the schedule " + handover}
 	}

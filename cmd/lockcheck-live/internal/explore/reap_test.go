@@ -40,3 +40,18 @@ func TestReapDeletesTheKeysOfBothHolders(t *testing.T) {
 		}
 	}
 }
+
+// A printed replay repeats the test's --require, although this schedule reads no TTL.
+func TestReplayOfReapDecidesOnlyTheRelease(t *testing.T) {
+	tested := &tester{Options: Options{Replay: &holderReaped, Require: []Property{TTLWithinLease}}}
+	trials := []*trial{outcomes(holderReaped.String(), "p")}
+	for _, p := range Properties {
+		want := NotChecked
+		if p == NoWrongRelease {
+			want = NotFound
+		}
+		if got := tested.decide(p, trials, "").Status; got != want {
+			t.Errorf("%s is %s, want %s", p, got, want)
+		}
+	}
+}
