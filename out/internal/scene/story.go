@@ -173,7 +173,10 @@ func (s *Scene) Outline(n int) []*Step {
 		steps = append(steps, &s.Steps[i])
 	}
 	slices.SortStableFunc(steps, func(a, b *Step) int { return rank(a) - rank(b) })
-	steps = steps[:min(n, len(steps))]
+	if n < len(steps) {
+		isRepetition := func(step *Step) bool { return rank(step) == math.MaxInt }
+		steps = slices.DeleteFunc(steps[:n], isRepetition)
+	}
 	slices.SortFunc(steps, func(a, b *Step) int { return a.Index - b.Index })
 	return steps
 }
@@ -186,7 +189,12 @@ func (s *Scene) Repeats() []int {
 	const many = 4
 	same := map[string][]int{}
 	for i := range len(s.Steps) - 1 {
-		if text := Narration(s.Steps[i].Step); text != "" {
+		step := s.Steps[i].Step
+		text := Narration(step)
+		if text == "" && len(step.Changes) == 0 { // such as a poll, of which only the call is shown
+			text = Call(step)
+		}
+		if text != "" {
 			same[text] = append(same[text], i)
 		}
 	}
