@@ -108,8 +108,13 @@ func (a *app) runReplay(o *replayOptions, args []string) error {
 func (a *app) replayTarget(rec *recording.Recording, args []string) (*verify.Target, error) {
 	loop := rec.Loop()
 	if len(args) == 2 {
-		if t, err := a.resolve(args[1]); err != nil || loop == nil || t.Name != rec.Model {
+		t, err := a.resolve(args[1])
+		if err != nil || loop == nil {
 			return t, err
+		}
+		// A run of a loop model is not one of the lock that it was recorded for.
+		if !rec.IsAbout(t) {
+			return t, nil
 		}
 	}
 	if rec.Model == "" {

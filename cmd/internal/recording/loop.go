@@ -2,6 +2,7 @@ package recording
 
 import (
 	"io/fs"
+	"path/filepath"
 
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
@@ -19,6 +20,18 @@ func (r *Recording) Loop() *verify.Target {
 		}
 	}
 	return nil
+}
+
+// IsAbout reports whether a recording of a [Recording.Loop] was made for the lock t. It has the name
+// that the lock's results show, which is that of its `--! protocol` if it has one.
+func (r *Recording) IsAbout(t *verify.Target) bool {
+	if t.Entry != nil {
+		return t.Name == r.Model || t.Entry.Name == r.Model
+	}
+	if t.Err() == nil && t.Peek().Head.Protocol != nil {
+		return t.Peek().Head.Protocol.Name == r.Model
+	}
+	return filepath.Base(t.Name) == r.Model
 }
 
 // loopIn returns the recorded loop model of a library, or nil.
