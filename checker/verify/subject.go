@@ -104,6 +104,9 @@ func (p *Plan) PlanOf(r *report.Report) *Plan {
 	if !p.Request.HasRequirements() || p.hasModelOf(r) {
 		return p.searcher(r.Result)
 	}
+	if takeover := p.takeoverPlanOf(r); takeover != nil {
+		return takeover
+	}
 	if loop, ok := availability.LoopOf(p.subject(), r); ok {
 		return planOf(loop)
 	}
@@ -111,8 +114,10 @@ func (p *Plan) PlanOf(r *report.Report) *Plan {
 }
 
 // hasModelOf reports whether r shows the plan's model. A report about an outage or a failover time
-// shows a model of the client's renewal or retry loop instead.
-func (p *Plan) hasModelOf(r *report.Report) bool { return r.Model.SHA256 == p.checksum() }
+// shows a model of the client's renewal or retry loop instead, or the user's model with an observer.
+func (p *Plan) hasModelOf(r *report.Report) bool {
+	return r.Model.SHA256 == p.checksum() && !p.showsMissedTakeover(r)
+}
 
 // TracePlan returns the plan on whose model the traces of res run. That is p,
 // unless res refutes a proof and so has its own number of clients.

@@ -68,6 +68,7 @@ type storedCommands struct {
 	texts    []string // that the output must contain
 	file     string   // that holds the output, unless it is printed
 	keysOf   string   // a stored JSON file, all of whose keys the output must have
+	exempt   []string // those keys that it may lack
 }
 
 func exits(status int, commands ...string) storedCommands {
@@ -103,8 +104,9 @@ func (c storedCommands) writing(file, text string) storedCommands {
 	return c.printing(text)
 }
 
-func (c storedCommands) withKeysOf(file string) storedCommands {
+func (c storedCommands) withKeysOf(file string, exempt ...string) storedCommands {
 	c.keysOf = file
+	c.exempt = exempt
 	return c
 }
 
@@ -132,7 +134,7 @@ func (c storedCommands) run(t *testing.T) {
 			}
 		}
 		if c.keysOf != "" {
-			keepsKeys(t, fileContents(t, c.keysOf), []byte(output))
+			keepsKeys(t, fileContents(t, c.keysOf), []byte(output), c.exempt...)
 		}
 	}
 }
@@ -159,14 +161,14 @@ func ownPart(name string) sampleEdit {
 	}
 }
 
-func keepsKeys(t *testing.T, storedJSON, todaysJSON []byte) {
+func keepsKeys(t *testing.T, storedJSON, todaysJSON []byte, exempt ...string) {
 	t.Helper()
 	var stored, today any
 	noError(t, json.Unmarshal(storedJSON, &stored))
 	noError(t, json.Unmarshal(todaysJSON, &today))
 	kept := keyPaths("", today)
 	for _, key := range keyPaths("", stored) {
-		if !slices.Contains(kept, key) {
+		if !slices.Contains(kept, key) && !slices.Contains(exempt, key) {
 			t.Errorf("the result has lost the key %s", key)
 		}
 	}

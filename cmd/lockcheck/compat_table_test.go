@@ -141,7 +141,9 @@ var storedFiles = map[string][]storedCommands{
 		exits(0, table16, suiteGate, takeover15, "check ttl --fencing --fail-on assumed --quiet"),
 		exits(1, "check my-ttl.murphi --fencing --quiet", takeover15+" --split true"),
 		replays("slow-takeover-v2.json"),
-		exits(1, takeover16+" --split true"+json2).withKeysOf("slow-takeover-v2.json"),
+		// These keys are names in the generic model, whose run the model's own has replaced.
+		exits(1, takeover16+" --split true"+json2).withKeysOf("slow-takeover-v2.json",
+			".config.params.expires", ".config.timing.durations.wait", ".properties.trace.start.late", ".properties.trace.why.values.late"),
 		exits(0, "check my-ttl.murphi --fencing --quiet").after(replace("my-ttl.murphi", "--! off-by-default ", "${0}storage-restart,")),
 		exits(1, table16).after(replace("my-ttl.murphi", `!FENCED \| t >= highest`, "true")),
 		exits(3, "compare my-ttl.murphi,redis --pause 5s --expect no-data-loss", "check ttl-fencing --faults crash --workload rmw --fail-on assumed --quiet"),

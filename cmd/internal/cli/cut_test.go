@@ -58,6 +58,10 @@ func TestCutSearches(t *testing.T) {
 	for _, form := range effort.LargeRows(t, []string{"check"}, []string{"check", "suite"}) {
 		cases = append(cases, newCutCase(form, prolonged+" --max-failover 40s"))
 	}
+	stuck := editedFile(t, clitest.HeartbeatFile, // only the search for a stuck lock finds that a new holder's crash stops the expiry
+		[2]string{"holder = c; end;", "holder = c & in_job(c); end;"},
+		[2]string{"holds(c) & (TIMED", "!isundefined(holder) & holder = c & (in_job(c) | version = newest) & (TIMED"})
+	cases = append(cases, newCutCase("check", stuck+" --max-failover 40s"))
 	for _, form := range cutForms {
 		cases = append(cases, newCutCase(form, slowJob))
 	}

@@ -49,10 +49,10 @@ func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
 	// A waiter that may stop retrying lets the lease expire in some runs, but not in the slowest.
 	irregular := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, inf)")...)
 	for _, c := range []timingCase{
-		{check, cli.ExitUnsafe, "the run in your model", blocked},
+		{check, cli.ExitUnsafe, "the crashed holder's lock still stands", blocked},
 		{"compare FILE --no-cache --fencing --max-failover 40s --expect safe", cli.ExitUnsafe, "more than 40s", ""},
 		{"threshold FILE --fencing --max-failover 40s", cli.ExitOK, "your settings do not meet", ""},
-		{"graph FILE --fencing --max-failover 40s", cli.ExitOK, "still blocked", ""},
+		{"graph FILE --fencing --max-failover 40s", cli.ExitOK, "still stands", "still blocked"},
 	} {
 		c.check(t, irregular)
 	}

@@ -147,7 +147,7 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 			req.Params[d.Flag] = fractions[d.Flag].FloatString(0) + "ns"
 		}
 	}
-	p, err := t.Plan(req)
+	p, err := r.planRequest(t, req)
 	if err == nil {
 		err = p.RequireExactClients("a recording")
 	}
@@ -158,6 +158,19 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 		return nil, fmt.Errorf("durations: %w", err)
 	}
 	return p, nil
+}
+
+// planRequest plans the recorded request. A missed takeover violates a property that the model lacks.
+func (r *Recording) planRequest(t *verify.Target, req verify.Request) (*verify.Plan, error) {
+	p, err := t.Plan(req)
+	if err == nil {
+		return p, nil
+	}
+	req.Properties = nil
+	if p, other := t.Plan(req); other == nil && p.AddsProperty(r.property) {
+		return p.TakeoverPlan(r.durations)
+	}
+	return nil, err
 }
 
 // A replayer replays a recording on one configured model.

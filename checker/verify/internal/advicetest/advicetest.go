@@ -79,10 +79,28 @@ func ExpirySetLater() []string {
 		"  version: token_t; ", "  expires: boolean;\n  version: token_t; ",
 		"undefine holder; version := 0;", "undefine holder; expires := false; version := 0;",
 		"phase[c] := working;", "phase[c] := inserted; expires := false;",
-		"holds(c) & (TIMED", "holds(c) & expires & (TIMED",
+		"expires\"\n    holds(c) ", "expires\"\n    holds(c) & expires ",
 		`  rule "Work"`, `rule "SetExpiry"  --! delay [0, 1s] restarts "Expire"(c)
 			runs(c, inserted) ==> begin expires := true; phase[c] := working; end;
 			rule "Work"`,
+	}
+}
+
+// WaitersSteal returns the pairs for [Heartbeat] with which the expiry only marks the row as lapsed, and a
+// waiter takes it then. The search for the slowest takeover cannot judge such a lock.
+func WaitersSteal() []string {
+	return append(ExpiryOnlyMarks(), "& isundefined(holder) &", "& (isundefined(holder) | lapsed) &")
+}
+
+// ExpiryOnlyMarks returns the pairs for [Heartbeat] with which the expiry only marks the row as lapsed, so
+// that another step has to free it.
+func ExpiryOnlyMarks() []string {
+	return []string{
+		"  newest: token_t; ", "  lapsed: boolean;\n  newest: token_t; ",
+		"clear paused;", "clear paused; lapsed := false;",
+		"    holder := c;", "    if !isundefined(holder) then note_expiry(holder); end; holder := c; lapsed := false;",
+		"& (TIMED", "& !lapsed & (TIMED",
+		"begin undefine holder; note_expiry(c); end;", "begin lapsed := true; end;",
 	}
 }
 

@@ -217,8 +217,8 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 func attributeToLock(loop, lock *report.Report) {
 	loop.Model.Name = lock.Model.Name
 	loop.Model.Title = lock.Model.Title
-	loop.Library = true
-	loop.OtherConditions = nil // of the loop as if it were a user's model
+	loop.Library = lock.Library || loop.Model.SHA256 != lock.Model.SHA256 // loop models are the library's
+	loop.OtherConditions = nil                                            // of the loop as if it were a user's model
 	loop.Origins = lock.Origins
 	loop.Sources = lock.Sources
 	loop.Config.Changed = lock.Config.Changed
@@ -265,9 +265,16 @@ func addCaveats(r *report.Report, caveats ...report.Caveat) {
 // loops cost far more, so those keep the lower limit.
 const verdictZones = 100_000
 
-// check searches the requirement's loop model. It returns the report, and what the product adds
+// check searches the requirement's loop model, unless a run of the user's model misses it. It returns the report, and what the product adds
 // to the model's assumptions.
 func (q requirement) check(ctx context.Context, c subject.Check, figures *report.Availability, confirmed Confirmation) (r *report.Report, assumes string, err error) {
+	if missed := confirmed.run; q.property == failsOver && missed != nil {
+		r = missed.Check.Report(missed.Result)
+		r.Skipped = nil // the user did not ask about the model's other properties
+		dropInternalCaveats(r)
+		return r, "", nil
+	}
+
 	s, err := q.model(c.Config, figures)
 	if err != nil {
 		return nil, "", err
@@ -298,7 +305,7 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 	return r, s.assumes, nil
 }
 
-// dropInternalCaveats removes the caveats that are false of a loop model: the user never gave its
+// dropInternalCaveats removes the caveats that are false of a model about a requirement: the user never gave its
 // settings, and its steps back are exact. [completeLoopReport] adds those about the user's settings.
 func dropInternalCaveats(loop *report.Report) {
 	internal := loop.CaveatList.Of(report.CaveatIgnored, report.CaveatApproximate)

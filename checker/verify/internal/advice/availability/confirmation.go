@@ -3,9 +3,11 @@ package availability
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/advice/limits"
 )
 
 // An outcome is what a model's rules say about its declared takeover time.
@@ -18,6 +20,7 @@ const (
 	withinRequired                 // some run exceeds the declared time, but none --max-failover
 	onlyDeclared                   // the model cannot be judged by its slowest run
 	exceedsRequired                // the lock can still stand at --max-failover
+	leftStuck                      // in some run, a crash leaves the lock stuck for good
 	neverFreed                     // a crash allows no takeover, so the lock is at fault and not the declaration
 )
 
@@ -28,8 +31,10 @@ type Confirmation struct {
 	limit  *checker.Limit // what left it unconfirmed
 	bound  string         // the time that the runs keep or exceed, for withinRequired and exceedsRequired
 	reason string         // why it is onlyDeclared, as a clause
-	run    string         // the note that shows exceedsRequired, or ""
 	waiter string         // what a takeover in time still assumes, as a clause
+
+	run     *limits.MissedTakeover // shows exceedsRequired or leftStuck; it may be nil
+	setback time.Duration          // the part of bound that a clock adds to that run by stepping back
 }
 
 // stoppedBy returns the confirmation of a search that a limit has ended.
@@ -43,7 +48,7 @@ func (c Confirmation) Limit() *checker.Limit { return c.limit }
 // Correct changes the figures that a model declares to what its rules show.
 func (c Confirmation) Correct(a *report.Availability) {
 	switch c.outcome {
-	case neverFreed:
+	case neverFreed, leftStuck:
 		setBlocked(a)
 	case exceedsRequired:
 		worst := a.WorstWait()
@@ -66,11 +71,15 @@ func (c Confirmation) Correct(a *report.Availability) {
 // declarationSuffices is what the takeover time of a user's model assumes unless its slowest run is judged.
 const declarationSuffices = "the model's `--! takeover` is not too short"
 
+// freeOnceNotHeld is what the search for the slowest run assumes. It would miss a cleanup job that has to
+// delete an expired row first.
+const freeOnceNotHeld = "others can acquire once `holds` is false for the dead holder"
+
 // assumes returns the clause that takes the place of [declarationSuffices].
 func (c Confirmation) assumes() string {
 	switch c.outcome {
 	case withinDeclared, withinRequired:
-		return c.waiter
+		return freeOnceNotHeld + ", and " + c.waiter
 	case onlyDeclared:
 		return declarationSuffices + " (it is only declared: " + c.reason + "), and " + c.waiter
 	}
@@ -82,8 +91,10 @@ func (c Confirmation) notes() []string {
 	switch {
 	case c.outcome == neverFreed:
 		return []string{blockedNote}
-	case c.outcome == exceedsRequired && c.run != "":
-		return []string{c.run}
+	case c.outcome == leftStuck:
+		return []string{"whatever `--! takeover` says, in this model a crash can leave the lock or a client stuck for good, which makes `recoverable` fail"}
+	case c.run != nil && c.setback > 0:
+		return []string{"a clock that steps back adds " + formatDuration(c.setback) + " to the wait in the model's slowest run"}
 	case c.outcome == withinRequired:
 		return []string{"in some run of the model, a dead holder's lock stands for longer than `--! takeover` says"}
 	}

@@ -2,6 +2,7 @@ package availability_test
 
 import (
 	"context"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -22,10 +23,44 @@ func checkTakeover(ctx context.Context, target *verify.Target, limit string) (*r
 	return advicetest.Plan(target, "max-failover="+limit).Check(ctx)
 }
 
-func TestLateTakeoverShowsItsRun(t *testing.T) {
-	r := advicetest.Must(checkTakeover(t.Context(), advicetest.Heartbeat(advicetest.ExpirySetLater()...), "40s"))
-	advicetest.Equal(t, "note", r.Notes[0], "the run in your model: A acquires the row with token 1 (at 0s); "+
-		"A crashes and restarts (at 0s); the crashed holder's lock still stands (at 40.001s)")
+func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
+	expirySetLater := advicetest.ExpirySetLater()
+	for _, c := range []struct {
+		name, limit string
+		edits       []string
+		want        string
+	}{
+		{"late", "40s", expirySetLater, "m.murphi [Acquire Crash TakeoverDeadline]"},
+		{"stuck", "40s", slices.Concat(advicetest.WaitersSteal(), expirySetLater), "m.murphi [Acquire Crash]"},
+		{"the declared time is too long", "20s", expirySetLater, "declared.murphi [Acquire Crash TimeUp]"},
+	} {
+		plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "max-failover="+c.limit)
+		r := advicetest.Must(plan.Check(t.Context()))
+		violation := r.Violation()
+		var rules []string
+		for _, step := range violation.Trace.Steps {
+			rules = append(rules, step.Rule)
+		}
+		advicetest.Equal(t, c.name, fmt.Sprint(r.Model.File, " ", rules), c.want)
+		advicetest.Equal(t, c.name, violation.Name, "fails-over")
+		advicetest.Equal(t, c.name+": in the library", r.Library, fmt.Sprint(r.Model.File != "m.murphi"))
+
+		advicetest.Equal(t, c.name+": caveats", r.Caveats, "[]")
+
+		// Pictures and SARIF replay the run on the plan that the report names.
+		shown := plan.PlanOf(r)
+		if _, err := shown.Restore(r.Result); err != nil || shown == plan {
+			t.Errorf("%s: the run is not one of its own plan: %v", c.name, err)
+		}
+	}
+}
+
+func TestJudgedTakeoverAssumesThatHoldsBlocksTheOthers(t *testing.T) {
+	const assumption = "others can acquire once `holds` is false"
+	for name, edits := range map[string][]string{"true": nil, "false": advicetest.WaitersSteal()} {
+		r := advicetest.Must(checkTakeover(t.Context(), advicetest.Heartbeat(edits...), "40s"))
+		advicetest.Equal(t, "states the assumption", strings.Contains(strings.Join(r.Caveats, " "), assumption), name)
+	}
 }
 
 func TestEveryFormatCanSayThatATimeIsOnlyDeclared(t *testing.T) {
@@ -51,6 +86,10 @@ func TestSlowestRunLeavesTimeForAStepBack(t *testing.T) {
 	} {
 		r := advicetest.Must(advicetest.Plan(target, "guard=fencing "+flags).Check(t.Context()))
 		advicetest.Equal(t, flags, r.Requirements[0].Verdict, want)
+
+		// The run itself has no step back, so a note accounts for the difference.
+		explainsStep := slices.Contains(r.Notes, "a clock that steps back adds 2s to the wait in the model's slowest run")
+		advicetest.Equal(t, flags+": has the note", explainsStep, fmt.Sprint(want == "unsafe" && strings.Contains(flags, "clock-jump")))
 	}
 }
 
@@ -108,21 +147,19 @@ func withCut(ctx context.Context, search int) (context.Context, *int) {
 	}), count
 }
 
-func TestCutSearchForTheSlowestRunIsIncomplete(t *testing.T) {
-	target := advicetest.Heartbeat()
-	searches := func(target *verify.Target) int {
-		ctx, count := withCut(t.Context(), 0)
+func TestCutSearchOfATakeoverIsNeverSafe(t *testing.T) {
+	stuck := slices.Concat(advicetest.WaitersSteal(), advicetest.ExpirySetLater())
+	for name, edits := range map[string][]string{"in time": nil, "stuck": stuck} {
+		target := advicetest.Heartbeat(edits...)
+		ctx, searches := withCut(t.Context(), 0)
 		advicetest.Must(checkTakeover(ctx, target, "40s"))
-		return *count
-	}
-	all := searches(target)
-	added := all - searches(advicetest.Heartbeat("holds(c: client): boolean;  --! observe", "holds(c: client): boolean;"))
-	advicetest.Equal(t, "searches for the slowest run", added, "2")
 
-	const following = 2 // for safety, and for the declared time
-	for search := all - following - added + 1; search <= all-following; search++ {
-		ctx, _ := withCut(t.Context(), search)
-		advicetest.Equal(t, "verdict", advicetest.Must(checkTakeover(ctx, target, "40s")).Result.Verdict, "incomplete")
+		// The last two decide the slowest run, or whether the lock is stuck with and without a crash.
+		following := map[string]int{"in time": 2, "stuck": 2}[name] // for safety, and for a generic run
+		for _, search := range []int{*searches - following - 1, *searches - following} {
+			ctx, _ := withCut(t.Context(), search)
+			advicetest.Equal(t, name, advicetest.Must(checkTakeover(ctx, target, "40s")).Result.Verdict, "incomplete")
+		}
 	}
 }
 

@@ -17,6 +17,12 @@ import (
 // for each retry until the deadline, which may be a day away.
 const holdBudget = 250_000
 
+const (
+	oneCrash = "crash=1"
+	// deadlineFlag names the observer's duration, after which the lock of a crashed holder is late.
+	deadlineFlag = "takeover-deadline"
+)
+
 // Why a model cannot be judged, as clauses.
 const (
 	lacksFunctions = "the model lacks the observe function `holds` or `believes`"
@@ -33,6 +39,7 @@ const (
 // A Hold searches the runs in which a holder crashes, and follows its lock until that is freed.
 type Hold struct {
 	ctx      context.Context
+	check    subject.Check // without the observer
 	oracle   *oracle
 	obstacle string // why there is no oracle
 	// missesCrashes says that the searches leave out some rule for a crash. They can still find a failure.
@@ -66,11 +73,10 @@ func NewHold(ctx context.Context, c subject.Check) *Hold {
 	}
 
 	s := newSurvey(ctx, c, holdBudget)
-	change := s.withFaults()
-	change.Faults = "crash=1"
-	change.Properties = holdInvariants()
+	change := subject.Change{Timed: true, Faults: oneCrash, Properties: holdInvariants()}
 	followsAll := false
 	change.Extend = func(m *syntax.Model) error {
+		observeSteps(m, clients.String())
 		followsAll = addHoldObserver(m, clients.String())
 		return nil
 	}
@@ -82,7 +88,7 @@ func NewHold(ctx context.Context, c subject.Check) *Hold {
 	if err != nil {
 		return &Hold{obstacle: cannotSearch}
 	}
-	return &Hold{ctx: ctx, oracle: o, missesCrashes: !followsAll}
+	return &Hold{ctx: ctx, check: c, oracle: o, missesCrashes: !followsAll}
 }
 
 // Outlasts searches for a run in which the lock still stands later than wait after the crash.
@@ -93,7 +99,7 @@ func (h *Hold) Outlasts(wait time.Duration) Overrun {
 	if h.oracle == nil {
 		return Overrun{Unjudged: h.obstacle}
 	}
-	deadline := map[string]*big.Rat{"takeover-deadline": big.NewRat(int64(wait+time.Millisecond), 1)}
+	deadline := map[string]*big.Rat{deadlineFlag: big.NewRat(int64(wait+time.Millisecond), 1)}
 	decided := true
 	occurs := func(invariants ...string) bool {
 		if !decided {
@@ -162,19 +168,4 @@ func (h *Hold) undecided() Overrun {
 		return Overrun{Unjudged: cannotSearch}
 	}
 	return Overrun{Limit: o.Limit}
-}
-
-// Run returns a shortest run that shows an overrun which was found, or nil if a limit prevents that.
-func (h *Hold) Run(found Overrun) *checker.Trace {
-	h.oracle.Left = holdBudget
-	_, res, _ := h.oracle.Result(found.deadline)
-	if res == nil {
-		return nil
-	}
-	for _, property := range res.Properties {
-		if property.Name == found.evidence {
-			return property.Trace
-		}
-	}
-	return nil
 }

@@ -13,6 +13,7 @@ import (
 func TestSlowestTakeover(t *testing.T) {
 	const (
 		late   = "blocked for more than 40s"
+		stuck  = "stays blocked"
 		inTime = "blocked for 32s."
 	)
 	retries := func(delay string) []string {
@@ -20,6 +21,14 @@ func TestSlowestTakeover(t *testing.T) {
 			rule "Retry" runs(c, idle) & c != d & holds(d) ==> begin end; end;`)
 	}
 	reentrant := []string{"& isundefined(holder) &", "& (isundefined(holder) | holds(c)) &"}
+	promptOwner := append([]string{"delay [0, inf) restarts", "delay [0, 1s] restarts"}, reentrant...)
+	withoutRole := []string{"role acquire ", ""}
+	grantByReply := append([]string{
+		"idle, working,", "idle, granted, working,",
+		"phase[c] := working;\n    note_grant(c);", "phase[c] := granted;",
+		"begin return believes(c);", "begin return believes(c) | phase[c] = granted;",
+	}, advicetest.WithRules(`rule "Reply"  --! delay [0, inf)
+		runs(c, granted) ==> begin phase[c] := working; note_grant(c); end;`)...)
 	staysDead := []string{
 		"  newest: token_t; ", "  dead: array [client] of boolean;\n  newest: token_t; ",
 		"clear paused;", "clear paused; clear dead;",
@@ -27,21 +36,15 @@ func TestSlowestTakeover(t *testing.T) {
 		"begin return believes(c); end;", "begin return believes(c) & !dead[c]; end;",
 		"!paused[c] ==> begin reset(c);", "!paused[c] ==> begin dead[c] := true;",
 	}
-	// The expiry only marks the row, and another step has to free it.
-	marks := []string{
-		"  newest: token_t; ", "  lapsed: boolean;\n  newest: token_t; ",
-		"clear paused;", "clear paused; lapsed := false;",
-		"    holder := c;", "    if !isundefined(holder) then note_expiry(holder); end; holder := c; lapsed := false;",
-		"holds(c) & (TIMED", "holds(c) & !lapsed & (TIMED",
-		"begin undefine holder; note_expiry(c); end;", "begin lapsed := true; end;",
-	}
-	steals := []string{"& isundefined(holder) &", "& (isundefined(holder) | lapsed) &"}
+	marks := advicetest.ExpiryOnlyMarks()
+	steals := advicetest.WaitersSteal()
 	deletes := func(delay string) []string {
 		return advicetest.WithRules(`rule "Delete"  --! delay ` + delay + `
 			holds(c) & lapsed ==> begin undefine holder; note_expiry(c); end;`)
 	}
 	openExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, inf)"}
 	slowExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, TTL + SKEW + 30s]"}
+	withoutStuckSearch := []string{"-- Hazards.", "invariant \"fails-over\" true;\n-- Hazards."} // which needs that name
 	requests := []string{`  rule "Write"`, `rule "Ask" runs(c, idle) & !has_requested[c] ==> begin note_request(c); end;
 		rule "Write"`}
 	flag := func(name string) []string {
@@ -83,12 +86,15 @@ func TestSlowestTakeover(t *testing.T) {
 		want  string // in the figure
 	}{
 		{"the expiry is set later", advicetest.ExpirySetLater(), "", late},
-		{"a waiter steals an expired row", slices.Concat(marks, steals), "", "only declared: another client can take"},
+		{"a waiter steals an expired row", steals, "", "only declared: another client can take"},
 		{"the expiry has no upper bound", openExpiry, "", "only declared: a dead holder's lock may wait"},
 		{"the owner acquires again, and renews until it releases", slices.Concat(reentrant, []string{"begin return believes(c);", "begin return in_job(c);"}), "", inTime},
 		{"a slow sweep, and other steps without a bound", slices.Concat(marks, deletes("[0, 60s]"), requests), "", late},
 		{"a crash that is not followed hides no late run of another", slices.Concat(crashOfAll, slowExpiry), "", late},
 		{"a crash that is not followed", crashOfAll, "", "only declared: a rule for a crash"},
+		{"the owner must acquire again, and the expiry is set later", slices.Concat(promptOwner, advicetest.ExpirySetLater()), "", late},
+		{"the same, and only note_grant marks an acquire", slices.Concat(promptOwner, withoutRole, advicetest.ExpirySetLater()), "", late},
+		{"the owner must acquire again, and a reply reports the grant", slices.Concat(promptOwner, grantByReply), "", inTime},
 
 		{"unedited", nil, "", inTime},
 		{"a dead client believes", staysDead, "", inTime},
@@ -100,9 +106,9 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the service frees an expired row on request", slices.Concat(marks, freesOnRequest), "", "and a dead holder's lock may wait"},
 		{"the service may suspend the expiry", suspendsExpiry, "", "only declared: a dead holder's lock may wait"},
 		{"the crash has another parameter first", slices.Concat(advicetest.ExpirySetLater(), crashWith("b: boolean; w: worker", "w")), "", late},
-		{"the crash has two clients", slices.Concat(advicetest.ExpirySetLater(), crashWith("w: worker; d: client", "d")), "", "only declared: a rule for a crash"},
+		{"the crash has two clients", slices.Concat(advicetest.ExpirySetLater(), crashWith("w: worker; d: client", "d")), "", stuck},
 		{"heartbeats go on until the release", []string{"begin return believes(c);", "begin return in_job(c);"}, "", inTime},
-		{"a waiter need not wait for the sweep", slices.Concat(marks, steals, deletes("[0, 60s]")), "", "only declared: another client can take"},
+		{"a waiter need not wait for the sweep", slices.Concat(steals, deletes("[0, 60s]")), "", "only declared: another client can take"},
 		{"an expiry without a bound precedes a prompt sweep", slices.Concat(marks, openExpiry, deletes("[0, 1s]")), "", "only declared: a dead holder's lock may wait"},
 		{"the sweep ends at the limit", slices.Concat(marks, deletes("[0, 8s]")), "", "at most 40s"},
 		{"the sweep ends just after it", slices.Concat(marks, deletes("[0, 8001ms]")), "", late},
@@ -111,18 +117,18 @@ func TestSlowestTakeover(t *testing.T) {
 			"holds(c) & (TIMED", "!isundefined(holder) & holder = c & (TIMED",
 		}, "", "only declared: `holds` ends with the crash"},
 		{"holds is not observed", []string{"holds(c: client): boolean;  --! observe", "holds(c: client): boolean;"}, "", "only declared: the model lacks"},
-		{"nobody could steal", slices.Concat(marks, steals), "clients=1", "only declared: the check has only one client"},
-		{"a day of polls", slices.Concat(advicetest.ExpirySetLater(), advicetest.WithRules("--! delay [1s, 1s]\n"+`rule "Poll" runs(c, idle) ==> begin end;`)),
+		{"nobody could steal", steals, "clients=1", "only declared: the check has only one client"},
+		{"a day of polls", slices.Concat(advicetest.ExpirySetLater(), withoutStuckSearch, advicetest.WithRules("--! delay [1s, 1s]\n"+`rule "Poll" runs(c, idle) ==> begin end;`)),
 			"max-failover=24h", "only declared: some run exceeds it, and the search for the slowest takeover is too large"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if i >= 7 {
+			if i >= 10 {
 				effort.SkipBelow(t, effort.Standard)
 			}
 			plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
 			r := advicetest.Must(plan.Check(t.Context()))
 			verdict := checker.Safe
-			if c.want == late {
+			if c.want == late || c.want == stuck {
 				verdict = checker.Unsafe
 			}
 			if got := r.Requirements[0].String(); r.Result.Verdict != verdict || !strings.Contains(got, c.want) {

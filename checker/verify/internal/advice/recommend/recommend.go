@@ -155,7 +155,7 @@ func withoutSearch(check subject.Check, present *report.Availability) *report.Re
 	r.Keep = present.Longest != "" && parseDuration(present.Longest) <= parseDuration(r.MaxFailover)
 	switch {
 	case present.WorstWait().Exceeds != "":
-		r.Obstacle = present.FailoverText()
+		r.Obstacle = present.FailoverText() + ". If the lock is only slower than declared, correct `--! takeover`, and run this command again"
 	case !r.Keep:
 		r.Obstacle = "no lease bounds the takeover: " + present.FailoverText()
 	}

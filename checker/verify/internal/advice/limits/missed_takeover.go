@@ -1,0 +1,111 @@
+package limits
+
+import (
+	"errors"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/murphi/syntax"
+)
+
+// This file lets a result show the run of a user's model that misses --max-failover. The model lacks the
+// property fails-over, so the run belongs to a derived check that has it.
+
+// A MissedTakeover is a result that violates fails-over, and the check on whose model its trace runs.
+type MissedTakeover struct {
+	Check  subject.Check
+	Result *checker.Result
+}
+
+// TakeoverCheck returns the check of a [MissedTakeover] again, from what a report or a recording keeps of
+// it: its durations, by flag. A late run is timed, and a stuck one has none.
+func TakeoverCheck(c subject.Check, durations map[string]string) (subject.Check, error) {
+	if deadline, isLate := durations[deadlineFlag]; isLate {
+		return lateCheck(c, deadline, durations[requiredFlag])
+	}
+	return stuckCheck(c, oneCrash)
+}
+
+const requiredFlag = "max-failover"
+
+// errOwnProperty says that a violation of fails-over is about the model's own property.
+var errOwnProperty = errors.New("the model has its own property " + subject.FailsOver)
+
+func hasProperty(m *syntax.Model, name string) bool {
+	return slices.ContainsFunc(m.Properties, func(r *syntax.Rule) bool { return r.Title == name && !r.Uncalled })
+}
+
+// lateCheck returns a check with the rules that a [Hold] searches. It violates fails-over if a crashed
+// holder's lock stands at the deadline. Its steps do not report to the observer, since a trace would show that.
+func lateCheck(c subject.Check, deadline, required string) (subject.Check, error) {
+	if hasProperty(c.Model, subject.FailsOver) {
+		return c, errOwnProperty
+	}
+	believes := subject.Believes(c.Model)
+	if believes == nil {
+		return c, errors.New(lacksFunctions)
+	}
+
+	client := believes.Params[0].Type.String()
+	return c.With(subject.Change{
+		Timed:      true,
+		Faults:     oneCrash,
+		Properties: []string{subject.FailsOver},
+		Durations:  map[string]string{deadlineFlag: deadline, requiredFlag: required},
+		Extend: func(m *syntax.Model) error {
+			addHoldObserver(m, client)
+			shown := subject.ParseObserver(holdShown, client)
+			m.Head.Durations = append(m.Head.Durations, shown.Head.Durations...)
+			m.Items = append(m.Items, shown.Items...)
+			return nil
+		},
+	})
+}
+
+// Run returns a run that shows an overrun which was found. It returns nil if a limit prevents that, or
+// the check has no --max-failover to miss.
+func (h *Hold) Run(found Overrun) *MissedTakeover {
+	required := h.check.Request.MaxFailover
+	if required == "" {
+		return nil
+	}
+	h.oracle.Left = holdBudget
+	searched, res, _ := h.oracle.Result(found.deadline)
+	if res == nil {
+		return nil
+	}
+	i := slices.IndexFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Name == found.evidence })
+	if i < 0 || res.Properties[i].Trace == nil {
+		return nil
+	}
+
+	deadline, _ := searched.DurationOf(deadlineFlag)
+	shown, err := lateCheck(h.check, deadline.Text, required)
+	if err != nil {
+		return nil
+	}
+	run := untilDeadline(res.Properties[i].Trace)
+	missed := *res
+	missed.Limit = nil // the violation is decided, whatever ended the search
+	missed.Covers = nil
+	missed.Properties = []checker.PropertyResult{{
+		Name: subject.FailsOver, Kind: "invariant", Decision: checker.Violated, Depth: len(run.Instances), Trace: run,
+	}}
+	for _, p := range res.Properties {
+		if p.Name == report.RunTimeError { // undecided if the budget has ended the search
+			missed.Properties = append(missed.Properties, p)
+		}
+	}
+	if missed.Again(checker.NewRunJudge(shown.Properties, shown.TraceOptions()), shown.Settings.Delay) != nil {
+		return nil
+	}
+	return &MissedTakeover{Check: shown, Result: &missed}
+}
+
+// untilDeadline returns the numbers and times of a late run's steps, up to the one that passes the deadline.
+func untilDeadline(run *checker.Trace) *checker.Trace {
+	end := 1 + slices.IndexFunc(run.Steps, func(step checker.Step) bool { return step.Rule == "TakeoverDeadline" })
+	return &checker.Trace{StartInstance: run.StartInstance, Instances: run.Instances[:end], Times: run.Times[:end]}
+}

@@ -1,0 +1,125 @@
+package limits
+
+import (
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/verify/internal/subject"
+	"lockcheck/model/murphi/syntax"
+)
+
+// This file looks for a lock that a crash leaves stuck for good. That needs no clocks, so it also works
+// where waiters poll or steal, and the search for the slowest takeover cannot tell.
+
+// stuckBudget is the number of states for each search of [StuckAfterCrash].
+const stuckBudget = 100_000
+
+const recoverable = "recoverable"
+
+// StuckAfterCrash returns a run that is possible with the check's durations, and in which one crash makes
+// the model's property recoverable fail. It returns nil if it finds none within its budget, and also the
+// user's limit or interrupt if that has ended a search.
+func StuckAfterCrash(ctx context.Context, c subject.Check) (*MissedTakeover, *checker.Limit) {
+	hasRival := c.Settings.Params[c.FlagOf("clients")] != "1"
+	if !hasRival || !hasProperty(c.Model, recoverable) {
+		return nil, nil
+	}
+
+	crashed, decision, limit := searchStuck(ctx, c, oneCrash)
+	if decision != checker.Violated {
+		return nil, limit
+	}
+
+	// Without delays, timers fire in any order, which can make a correct lock stuck.
+	if !isPossibleInTime(crashed) {
+		return nil, nil
+	}
+	if _, decision, limit = searchStuck(ctx, c, "none"); decision != checker.Holds {
+		return nil, limit
+	}
+	return crashed, nil
+}
+
+// searchStuck decides whether the lock is recoverable under some faults. Only the user's limits are
+// returned, because they must not turn a failure into a pass.
+func searchStuck(ctx context.Context, c subject.Check, faults string) (*MissedTakeover, checker.Decision, *checker.Limit) {
+	check, err := stuckCheck(c, faults)
+	if err != nil {
+		return nil, checker.Undecided, nil
+	}
+	res, err := check.Search(ctx, subject.Effort{States: stuckBudget})
+	if err != nil {
+		return nil, checker.Undecided, nil
+	}
+
+	// A failed assertion ends its run, so a goal may only seem to be out of reach.
+	failsOtherwise := func(p checker.PropertyResult) bool {
+		return p.Name != subject.FailsOver && p.Decision == checker.Violated
+	}
+	if slices.ContainsFunc(res.Properties, failsOtherwise) {
+		return nil, checker.Undecided, nil
+	}
+
+	found := &MissedTakeover{Check: check, Result: res}
+	decision := found.property().Decision
+	if decision != checker.Undecided || res.Limit == nil {
+		return found, decision, nil
+	}
+	switch res.Limit.Kind {
+	case checker.LimitTime, checker.LimitInterrupt, checker.LimitMemory, checker.LimitDisk:
+		return found, decision, res.Limit
+	}
+	return found, decision, nil
+}
+
+// property returns the decision on fails-over.
+func (m *MissedTakeover) property() checker.PropertyResult {
+	for _, p := range m.Result.Properties {
+		if p.Name == subject.FailsOver {
+			return p
+		}
+	}
+	return checker.PropertyResult{Decision: checker.Undecided}
+}
+
+// isPossibleInTime reports whether some times for the steps of an untimed run keep all delays.
+func isPossibleInTime(stuck *MissedTakeover) bool {
+	run, err := stuck.property().Trace.Replay(stuck.Check.Model, stuck.Check.Ranks)
+	return err == nil && run.SpreadTimes(stuck.Check.Settings.Delay) != nil
+}
+
+// stuckCheck returns an untimed check of the rules that a timed one has. Its only property is the model's
+// recoverable, under the name fails-over.
+//
+// The plain untimed check would reject correct locks: it may lack the expiry, and its clients may leave.
+func stuckCheck(c subject.Check, faults string) (subject.Check, error) {
+	if hasProperty(c.Model, subject.FailsOver) {
+		return c, errOwnProperty
+	}
+	return c.With(subject.Change{
+		Task:       "a lock that a crash leaves stuck",
+		Untimed:    true,
+		Safety:     true,
+		Faults:     faults,
+		Properties: []string{subject.FailsOver},
+		Extend: func(m *syntax.Model) error {
+			setTimingConstant(m)
+			syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+				if r.Kind == syntax.Property && r.Name == recoverable {
+					r.Name = subject.FailsOver
+				}
+			})
+			return nil
+		},
+	})
+}
+
+// setTimingConstant makes the `--! timing` constant of an unchecked model true.
+func setTimingConstant(m *syntax.Model) {
+	for _, item := range m.Items {
+		if decl, isConst := item.(*syntax.ConstDecl); isConst && decl.Timing {
+			decl.Value = &syntax.Ident{Span: decl.Value.Place(), Name: "true"}
+		}
+	}
+}

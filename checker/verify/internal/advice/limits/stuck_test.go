@@ -1,0 +1,73 @@
+package limits_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/verify/internal/advicetest"
+	"lockcheck/model/effort"
+)
+
+// No lock here can be judged by its slowest run. So it fails only if a crash leaves it stuck.
+func TestCrashThatLeavesTheLockStuck(t *testing.T) {
+	const (
+		stuck    = "stays blocked"
+		declared = "only declared"
+	)
+	steals := advicetest.WaitersSteal()
+	broken := slices.Concat(steals, advicetest.ExpirySetLater())
+
+	// closesIf adds a step after which nobody can acquire.
+	closesIf := func(condition, delay string) []string {
+		return slices.Concat(steals, []string{
+			"  paused: array", "  closed: boolean;\n  paused: array",
+			"clear sent;", "clear sent; closed := false;",
+			"version < TOP ==>", "!closed & version < TOP ==>",
+		}, advicetest.WithRules(`rule "Close"  --! delay `+delay+"\n"+condition+" & !closed ==> begin closed := true; end;"))
+	}
+	const isOrphaned = "holds(c) & !in_job(c) & !lapsed"
+	staysDead := []string{
+		"  paused: array", "  dead: array [client] of boolean;\n  paused: array",
+		"clear sent;", "clear sent; clear dead;",
+		"phase[c] = at &", "phase[c] = at & !dead[c] &",
+		"!paused[c] ==> begin reset(c);", "!paused[c] ==> begin reset(c); dead[c] := true;",
+	}
+	expiresOnlyInTime := []string{" | (believes(c) ? !renews(c) : !in_flight(c))", ""}
+	polls := []string{`  rule "Write"`, `rule "Poll"  --! delay [1s, 1s]
+		runs(c, idle) & !isundefined(holder) ==> begin end;
+		rule "Write"`}
+	failsEarly := []string{"begin phase[c] := ready;", `begin assert TIMED & !lapsed | version = 0 "in time"; phase[c] := ready;`}
+	ownProperty := []string{"-- Hazards.", "invariant \"fails-over\" true;\n-- Hazards."}
+
+	for _, c := range []struct {
+		name  string
+		edits []string
+		flags string
+		want  string // in the figure
+		level effort.Level
+	}{
+		{"a waiter steals, and the expiry is set later", broken, "", stuck, effort.Quick},
+		{"a waiter polls for a day", slices.Concat(advicetest.ExpirySetLater(), polls), "max-failover=24h", stuck, effort.Standard},
+		{"a dead client never leaves", slices.Concat(steals, staysDead), "", declared, effort.Quick},
+		{"a dead client has no rival", slices.Concat(steals, staysDead), "clients=1", declared, effort.Quick},
+		{"the row expires only in a timed check", slices.Concat(steals, expiresOnlyInTime), "", declared, effort.Quick},
+		{"the run is just possible in time", closesIf(isOrphaned, "[32s, inf)"), "", stuck, effort.Quick},
+		{"the row always expires before that run", closesIf(isOrphaned, "[33s, inf)"), "", declared, effort.Quick},
+		{"a longer lease allows that run", closesIf(isOrphaned, "[33s, inf)"), "ttl=31s", stuck, effort.Quick},
+		{"it is stuck without a crash too", closesIf("believes(c)", "[1s, inf)"), "", declared, effort.Quick},
+		{"an assertion fails without the delays", slices.Concat(broken, failsEarly), "", declared, effort.Quick},
+		{"the model has its own fails-over", slices.Concat(broken, ownProperty), "", declared, effort.Quick},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			effort.SkipBelow(t, c.level)
+			plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
+			required := advicetest.Must(plan.Check(t.Context())).Requirements[0]
+			isMissed := required.Verdict == checker.Unsafe
+			if isMissed != (c.want == stuck) || !strings.Contains(required.String(), c.want) {
+				t.Errorf("got %v: %s\nwant %q", required.Verdict, required, c.want)
+			}
+		})
+	}
+}
