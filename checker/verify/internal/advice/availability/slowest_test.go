@@ -45,7 +45,7 @@ func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
 		advicetest.Equal(t, c.name, violation.Name, "fails-over")
 		advicetest.Equal(t, c.name+": in the library", r.Library, fmt.Sprint(r.Model.File != "m.murphi"))
 
-		advicetest.Equal(t, c.name+": caveats", r.Caveats, "[]")
+		advicetest.Equal(t, c.name+": ignored settings", r.CaveatList.Of(report.CaveatIgnored), "[]")
 
 		// Pictures and SARIF replay the run on the plan that the report names.
 		shown := plan.PlanOf(r)
