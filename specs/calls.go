@@ -22,6 +22,7 @@ type Call struct {
 	// Owner is a regular expression for the paths of the calls that are surely the library's, and
 	// Others one for those that surely are not. In a path, each variable is replaced by its type
 	// or its value, and each imported name by "import " and its module: "import redis.Redis.lock".
+	// An index in Python is the name "[]".
 	Owner  string `yaml:"owner"`
 	Others string `yaml:"others"`
 	// NeedsOwner marks a name so common that only Owner or the Sign makes it this call, and only in
@@ -37,6 +38,10 @@ type Call struct {
 	// Leases lists the ways to give the lease. The first that a call uses counts.
 	Leases  []LeaseArgument `yaml:"leases"`
 	Missing MissingLease    `yaml:"missing"`
+	// IgnoresLease says that the library takes a lease and does not use it, so that the default applies.
+	IgnoresLease bool `yaml:"ignores-lease"`
+	// ToSetLease completes "To set a lease,", for a call that only seems to have one.
+	ToSetLease string `yaml:"to-set-lease"`
 	// DefaultOption is the option with which another file can set the lease of a call that has none.
 	DefaultOption string `yaml:"default-option"`
 	// OptionsFrom is the position, from 1, from which on any argument may hold the lease, or 0.

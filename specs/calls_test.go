@@ -22,6 +22,9 @@ func TestCallsFitTheirProducts(t *testing.T) {
 		if call.Missing != "" && call.Owner == "" {
 			t.Errorf("%v: without an owner, no file shows that the lease is missing", call.Names)
 		}
+		if call.IgnoresLease && (call.Missing != LibraryDefault || call.ToSetLease == "") {
+			t.Errorf("%v: a call that ignores its lease needs a default, and another way to set one", call.Names)
+		}
 		for _, name := range call.Entries {
 			checkOptionsOfCall(t, call, name)
 		}

@@ -104,7 +104,7 @@ const (
 	CaveatPrecondition CaveatKind = "precondition" // the real system must ensure something that no flag checks
 	CaveatSliced       CaveatKind = "sliced"       // the counts omit variables
 	CaveatConfig       CaveatKind = "config"       // the program may get other settings than those that were read
-	CaveatCode         CaveatKind = "code"         // of source code, only the settings were read
+	CaveatCode         CaveatKind = "code"         // only settings were read, and not what the program does with them
 	CaveatApproximate  CaveatKind = "approximate"  // a counterexample may be a false alarm
 )
 

@@ -138,7 +138,10 @@ func (a *configAlternatives) adopt(req Request, lock *options.Alternative) Reque
 	req = a.withValues(req, lock)
 	req.Sources = lock.Instead.Sources
 
-	origin := lock.Instead.Subject + "; the result is about that lock, because it fails first: " + phrase.Flags(lock.Flags)
+	origin := lock.Instead.Subject + "; the result is about that lock, because it fails first"
+	if len(lock.Flags) > 0 {
+		origin += ": " + phrase.Flags(lock.Flags)
+	}
 	req.Origins = slices.Concat([]string{origin}, req.Origins)
 	req.Caveats = slices.DeleteFunc(slices.Clone(req.Caveats), lock.Owns)
 	if lock.Instead.Caveat.Text != "" {

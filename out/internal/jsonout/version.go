@@ -50,7 +50,8 @@ func (v Version) withWarnings(texts []string, caveats report.CaveatList) []strin
 	all := append([]string{}, texts...)
 	if v < 2 {
 		all = append(all, caveats.Warnings().Texts()...)
-		all = append(all, caveats.Of(report.CaveatCode).Texts()...)
+		notes := slices.DeleteFunc(caveats.Of(report.CaveatCode), report.Caveat.IsWarning)
+		all = append(all, notes.Texts()...)
 	}
 	return all
 }

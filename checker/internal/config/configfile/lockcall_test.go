@@ -165,3 +165,23 @@ func TestConstantTokenIsMisuse(t *testing.T) {
 		}
 	}
 }
+
+// The second argument is a version for one of Django's caches, and the lease for a Redis client.
+func TestDjangoCaches(t *testing.T) {
+	const caches = "from django.core.cache import caches\n"
+	checkLocks(t, []sample{
+		{"a.py", caches + "caches['a'].lock(k, 30)", "absent"},
+		{"a.py", "from django.core.cache import (\n    cache,\n    caches,\n)\ncaches['a'].lock(k, 30)", "absent"},
+		{"a.py", "from django.core.cache import caches as all\nall[names[0]].lock(k, 30)", "absent"},
+		{"a.py", "from django.core import cache\ncache.caches['a'].lock(k, 30)", "absent"},
+		{"a.py", caches + "class A:\n    def __init__(self):\n        self.c = caches['a']\n    def f(self):\n        self.c.lock(k, 30)", "absent"},
+		{"a.py", caches + "caches['a'].client.lock(k, 30)", "absent"},
+		{"a.py", caches + "caches['a'].lock(k, 2, 30)", "30"},
+
+		{"a.py", caches + "client = caches['a'].client.get_client()\nclient.lock(k, 30)", "30"},
+		{"a.py", caches + "clients[0].lock(k, 30)\nf(clients[1].lock)", "30"},
+		{"a.py", caches + "def f(caches):\n    caches['a'].lock(k, 30)", "30"},
+		{"a.py", caches + "c = caches\n['a'].lock(k, 30)\nf()[0].lock(k, 30)", "30, 30"},
+		{"a.py", "# import caches\ncaches['a'].lock(k, 30)", "30"},
+	})
+}

@@ -50,14 +50,24 @@ func (c *source) newTracer(imports imports) *tracer {
 	return t
 }
 
+// index stands in a chain for an index in Python, as in Django's caches["default"].
+const index = "[]"
+
+// isPlain reports whether the chain has only names, so that the same text means the same object.
+func (ch chain) isPlain() bool { return ch.names[0] != "" && !slices.Contains(ch.names, index) }
+
 // chainTo returns the chain that ends in the name at i. If it begins with an expression that is no
-// name, such as locks[0], its first name is empty.
+// name, such as a list, its first name is empty.
 func (c *source) chainTo(i int) chain {
 	ch := chain{[]string{c.at(i).text}, i}
 	for c.at(ch.first-1).is(".", "::", `\`) {
 		j := ch.first - 2
 		for c.at(j).is("?", "!") && j > ch.first-5 { // a?.b and a!!.b
 			j--
+		}
+		if c.at(j).is("]") && c.opensIndex(c.parents[j]) {
+			ch.names = slices.Insert(ch.names, 0, index)
+			j = c.parents[j] - 1
 		}
 		if c.at(j).is(")") && c.parents[j] >= 0 {
 			open := c.parents[j]
@@ -71,12 +81,17 @@ func (c *source) chainTo(i int) chain {
 		if isAbsolute { // PHP's \Cache
 			break
 		}
-		if !c.at(j).isName() || len(ch.names) == maxChain {
+		if !c.at(j).isName() || len(ch.names) >= maxChain {
 			return chain{slices.Insert(ch.names, 0, ""), ch.first}
 		}
 		ch = chain{slices.Insert(ch.names, 0, c.at(j).text), j}
 	}
 	return ch
+}
+
+// opensIndex reports whether the token at i is the bracket of an [index] that directly follows a name.
+func (c *source) opensIndex(i int) bool {
+	return c.language == python && c.at(i).is("[") && !c.at(i).spaced && c.at(i-1).isName()
 }
 
 // chainFrom returns the chain with which the expression or type at i begins.
@@ -88,6 +103,10 @@ func (c *source) chainFrom(i int) chain {
 	for c.at(i).isName() && len(ch.names) < maxChain {
 		ch.names = append(ch.names, c.at(i).text)
 		i++
+		if c.opensIndex(i) {
+			ch.names = append(ch.names, index)
+			i = c.closers[i] + 1
+		}
 		if c.at(i).is("(") {
 			i = c.closers[i] + 1
 		}

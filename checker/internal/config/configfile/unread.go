@@ -66,7 +66,7 @@ func (f *lockFinder) isUsedAsMethod(i int, known *knownCall) bool {
 	if f.tracer().matches(method, known.owner()) {
 		return true
 	}
-	isCalledElsewhere := f.receivers[f.receiverOf(i, known)] && method.names[0] != ""
+	isCalledElsewhere := f.receivers[f.receiverOf(i, known)] && method.isPlain()
 	return isCalledElsewhere || known.Languages != nil && f.hasBareArguments(i)
 }
 

@@ -18,7 +18,8 @@ type Alternative struct {
 	NeverExpires bool
 
 	// Instead makes the result about this lock if it fails. It is set if the request gives the lease,
-	// which leaves no flag for a refusal to name, and for a SET NX that an older suite has not pinned.
+	// which leaves no flag for a refusal to name, for a lock that ignores its lease, and for a SET NX
+	// that an older suite has not pinned.
 	Instead *Replacement
 
 	caveat string // the text of the one that names its lock, or ""

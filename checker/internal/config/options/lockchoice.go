@@ -57,7 +57,7 @@ func (v *view) standsAlone(l lock) bool {
 	}
 	// The selector would leave out a default in the lock's own file.
 	isElsewhere := func(c candidate) bool { return c.in != l.in && v.setsLease(c) }
-	return v.usesFixedDefault(l) || v.usesDefault(l) && slices.ContainsFunc(v.defaultSettings, isElsewhere)
+	return l.ignoresLease() || v.usesFixedDefault(l) || v.usesDefault(l) && slices.ContainsFunc(v.defaultSettings, isElsewhere)
 }
 
 // selecting returns the files with a selector that has one lock, and no other lease. It returns nil

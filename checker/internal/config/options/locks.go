@@ -88,6 +88,9 @@ func (l lock) mayNeverExpire() bool {
 	return l.State == configfile.LeaseUnsure && l.Spec.Missing == specs.NeverExpires
 }
 
+// ignoresLease reports whether the library drops the lease that the call gives it.
+func (l lock) ignoresLease() bool { return l.Spec.IgnoresLease && l.Lease != nil }
+
 // hasDefaultOption reports whether the default lease is an option of its own, as Redisson's watchdog is.
 func (l lock) hasDefaultOption() bool {
 	return l.Spec.DefaultOption != "" && l.Spec.DefaultOption != l.option.Name
@@ -218,15 +221,17 @@ func (v *view) usesDefault(l lock) bool {
 	if lease, hasLease := v.leases[l.key]; hasLease {
 		return lease.isValid() && !v.setsLease(lease)
 	}
-	return l.State == configfile.LeaseAbsent && !l.neverExpires()
+	return l.ignoresLease() || l.State == configfile.LeaseAbsent && !l.neverExpires()
 }
 
-// dropMissingLeases drops an argument which says that its lock has no lease, such as timeout=None.
+// dropMissingLeases drops an argument which says that its lock has no lease, such as timeout=None,
+// and one that the library ignores. A pin of the latter still says that its lock is checked.
 func (v *view) dropMissingLeases() {
 	missing := map[*configfile.Key]bool{}
 	for _, l := range v.selectedLocks {
-		if l.Lease == nil && l.key != nil && l.key == l.Twin {
-			missing[l.key], v.unread[l.key] = true, true
+		saysNone := l.Lease == nil && l.key != nil && l.key == l.Twin
+		if saysNone || l.ignoresLease() {
+			missing[l.key], v.unread[l.key] = true, saysNone
 			delete(v.leases, l.key)
 		}
 	}

@@ -68,6 +68,8 @@ var leaseCalls = []scenario{
 
 	redisson("l.lockInterruptibly(9, TimeUnit.SECONDS);", "--renewal off --ttl 9s"),
 	redisson("l.tryLockAndGetToken(1, 9, TimeUnit.MINUTES);", "--renewal off --ttl 9m"),
+	redisson("RFencedLockRx l;\nl.lockAndGetToken(9, TimeUnit.MINUTES);", "--renewal off --ttl 9m"),
+	redisson("l.lockAndGetToken(9, TimeUnit.MINUTES);", "?A.java:2: lockAndGetToken ignores its leaseTime"),
 	one("shedlock-redis", "A.java", `@SchedulerLock(name = "a", lockAtMostForString = "PT9S")`, "--ttl 9s"),
 	one("shedlock-jdbc", "A.kt", "import shedlock.core.*\nrun(LockConfiguration(now(), \"a\", Duration.ofMinutes(9), Duration.ZERO))", "--lock-at-most-for 9m | lockAtLeastFor, is not read"),
 
@@ -106,14 +108,14 @@ var leaseCalls = []scenario{
 
 // callsWithoutLease has each meaning of a missing lease, and each reason to doubt that it is missing.
 var callsWithoutLease = []scenario{
-	redisPy(pythonClient+"r.lock('a', blocking_timeout=5)", "a.py:3:"+never+" | with --lock_timeout"),
+	redisPy(pythonClient+"r.lock('a', blocking_timeout=5)", "a.py:3:"+never+" | with --lock_timeout | !version"),
 	redisPy(pythonClient+"r.lock('a', timeout=None)", "a.py:3:"+never),
 	redisPy(pythonClient+"NO_LIMIT = 0\nr.lock('a', NO_LIMIT)", "a.py:4:"+never),
 	redisPy("from redis.asyncio import Redis\nasync def f(r: Redis):\n    r.lock('a')", "a.py:3: the lock in f"+never),
 	redisPy("import redis as kv\nclass A:\n    def __init__(self):\n        self.r = kv.from_url(u)\n    def f(self):\n        self.r.lock('a')", "a.py:6:"+never),
 	redisPy("from redis import lock\nlock.Lock(r, 'a')", "a.py:2:"+never),
 	django("LOCK_TIMEOUT = 60\ncache.lock('a', blocking_timeout=LOCK_TIMEOUT)", "a.py:3:"+never),
-	django("cache.lock('a', 9)", "a.py:2:"+never), // which is the key's version
+	django("cache.lock('a', 9)", "a.py:2:"+never+" | pass timeout="), // which is the key's version
 	redisPy(djangoCaches+"caches['b'].lock('a', 9)", "a.py:2:"+never),
 	redisPy(djangoCaches+"c = caches['b']\nc.lock('a', 9)", "a.py:3:"+never),
 	one("redis", "a.py", "cache.set('a', 1, timeout=9, nx=True)", "a.py:1:"+mayNever+" | give the value with --ttl"),
@@ -177,6 +179,7 @@ var callsWithoutLease = []scenario{
 	one("redsync", "a.go", "import \"github.com/go-redsync/redsync/v4\"\nrs := redsync.New(pool)\nrs.NewMutex(name, redsync.WithTries(1))", " | a.go:3: this lock has no WithExpiry, so it gets the default"),
 	one("redsync", "a.go", "import \"github.com/go-redsync/redsync/v4\"\nlocks.NewMutex(name)", "a.go:2: | does not show whose NewMutex | with --expiry"),
 	redisson("RLock l = find();\nl.tryLock(5, TimeUnit.SECONDS);", "A.java:3: | it is renewed | with --lockWatchdogTimeout"),
+	redisson("RFencedLock l = find();\nl.lockAndGetToken();", "A.java:3: | it is renewed"),
 	redisson("RReadWriteLock rw = find();\nLock l = rw.writeLock();\nl.lock();", "A.java:4: | it is renewed"),
 	redisson("var l = redissonClient.getFairLock(name);\nl.lock();", "A.java:3: | it is renewed"),
 	redisson("l.tryLock(0, -1, TimeUnit.SECONDS);", " | A.java:2: this lock has no leaseTime, so it is renewed"),
@@ -486,5 +489,51 @@ func TestValuesBesideLockCalls(t *testing.T) {
 		redisson("RLock l;\nl.lock();", " | so the default applies").and("a.yml", "lockWatchdogTimeout: 9000").and("b.yml", "lockWatchdogTimeout: null"),
 		one("redis", "a.py", "r.set('job', t, nx=True, px=100)\nr.set('b', t, nx=True, ex=9)", "?a.py:1: | Its key is job. | 100ms instead").and("b.yml", "EX: 9").pinned("read EX"),
 		redisPy("x = 1", "a.py, A.java: no option found | !check redisson").and("A.java", "import org.redisson.*;\nall.forEach(RLock::lock);"),
+	)
+}
+
+func TestWarningSaysHowToSetLease(t *testing.T) {
+	for _, s := range []scenario{
+		django("cache.lock('a', timeout=9)\ncache.lock('b', 9)", "To set a lease, pass timeout="),
+		redisPy(pythonClient+"r.lock('a', 9)\nr.lock('b')", "Give it a lease"),
+		redisson("l.lockAndGetToken(9, SECONDS);", "To set a lease, call lockAndGetTokenAsync"),
+	} {
+		settings, err := s.read([]string{s.args})
+		if err != nil || !slices.ContainsFunc(settings.Caveats, func(c specs.Caveat) bool { return strings.HasPrefix(c.Fix, s.want) }) {
+			t.Errorf("%q: got %v, %v, want %s", s.files, settings.Caveats, err, s.want)
+		}
+	}
+}
+
+const fencedLock = "RFencedLock l = find();\n"
+
+func TestLeaseThatTheLibraryIgnores(t *testing.T) {
+	const (
+		ignoring = fencedLock + "l.lockAndGetToken(10, MINUTES);\n"
+		warns    = "?A.java:3: lockAndGetToken ignores its leaseTime"
+		none     = " | alternatives: none."
+		honoured = "--renewal off --ttl 10m | !caveat"
+	)
+	checkAll(t,
+		redisson(ignoring, warns+" | \n; | does not set lockWatchdogTimeout"+none),
+		redisson(ignoring, warns+" | \n--ttl 9s;"+none).and("b.yml", "lockWatchdogTimeout: 9000"),
+		redisson(ignoring, warns+" | \n--ttl 9s;"+none).with("--ttl=9s"),
+		redisson(ignoring+"l.lockAndGetToken(5, SECONDS);\nl.lock();", warns+" | The same goes for A.java:4. | \n;"+none),
+		redisson(fencedLock+"l.lockAndGetToken(f(), g());", warns+" | \n;"+none),
+		redisson(fencedLock+"l.lockAndGetToken(LEASE_TIME, SECONDS);\nstatic final long LEASE_TIME = 5;", warns+" | \n;"+none),
+		one("redisson", "A.kt", "\n\nfind().lockAndGetToken(10, MINUTES)", "?A.kt:3: lockAndGetToken ignores | \n;"),
+		redisson(ignoring, warns+" | \n;").pinned("read l.lockAndGetToken.leaseTime"),
+
+		// Beside another lease, its failure is the result, and no refusal.
+		redisson(ignoring+"l.lock(5, MINUTES);", warns+" | \n--renewal off --ttl 5m; | alternatives: default instead."),
+		one("redisson", "A.java#L3", "import org.redisson.api.*;\n"+ignoring+"l.lock(5, MINUTES);", warns+" | \n;"+none),
+		one("redisson", "A.java#L4", "import org.redisson.api.*;\n"+ignoring+"l.lock(5, MINUTES);", "--renewal off --ttl 5m | !ignores"),
+
+		// The other forms use their lease, and so do the reactive clients.
+		redisson(fencedLock+"l.lockAndGetTokenAsync(10, MINUTES);", honoured),
+		redisson(fencedLock+"l.tryLockAndGetToken(1, 10, MINUTES);", honoured),
+		redisson("RFencedLockReactive l = find();\nl.lockAndGetToken(10, MINUTES);", honoured),
+		redisson("RedissonClient c = find();\nvar l = c.rxJava().getFencedLock(a);\nl.lockAndGetToken(10, MINUTES);", honoured),
+		redisson(ignoring+"RFencedLockRx other;", warns),
 	)
 }

@@ -62,6 +62,8 @@ func TestOccurrences(t *testing.T) {
 		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ .a }}{{ .a }}'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
 		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: ${T:5s}", "a.leaseDuration = read; b.leaseDuration = sha256:"},
 		{"redisson", "a.yml#a", "a: {lockWatchdogTimeout: 1}\nb: {reconnectionDelay: hunter2}", "a.lockWatchdogTimeout = read; b.reconnectionDelay = sha256:"},
+		{"redisson", "A.java", "l.lockAndGetToken(5, SECONDS);", "l.lockAndGetToken.leaseTime = read"},
+		{"redisson", "A.java#a", "void a() {\n  l.lock(9, SECONDS);\n}\nl.lockAndGetToken(5, SECONDS);", "a.l.lock.leaseTime = read; l.lockAndGetToken.leaseTime = 5s"},
 	} {
 		name, selector, _ := strings.Cut(c.name, "#")
 		got := listOccurrences(t, c.product, Folder{Dir: t.TempDir()}, File{Name: name, Text: []byte(c.text), Selector: selector})

@@ -27,7 +27,8 @@ import (
 //     warn of others that may not be the deployed ones;
 //   - uncovered.go names the lock calls with another lease, and alternative.go lists those and what
 //     may be deployed instead, which a SAFE must cover too;
-//   - unmodelled.go refuses or names what the model does not cover in code;
+//   - unmodelled.go refuses or names what the model does not cover in code, and renewal.go names a
+//     renewal interval that was not read;
 //   - remedy.go finds the flags that a refusal names, and lockchoice.go the selectors of single locks.
 //
 // These steps only guess what a program reads. In a gate, the pins of pins.go overrule them.
@@ -118,6 +119,7 @@ func (s *Settings) ReadFiles(given []File) error {
 		r.reportDefaults(unset)
 	}
 	r.noteUncheckedCode()
+	v.warnOfRenewalIntervals()
 	v.reportUnmodelled()
 	return v.reportLocks()
 }

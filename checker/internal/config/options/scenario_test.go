@@ -23,7 +23,7 @@ type scenario struct {
 
 // A scenario's files have these besides those that it reads.
 const (
-	modelFile = "model" // a user's model, which takes the product's place
+	modelFile = "model" // of the product, or else a user's own
 	pinsFile  = "pins"  // a line for each place, which begins with "read" or "ignored"
 )
 
@@ -48,7 +48,7 @@ func (s scenario) pinned(pins ...string) scenario {
 
 func (s scenario) vocabulary() Vocabulary {
 	if text := s.files[modelFile]; text != "" {
-		return Of(parseModel(text), specs.Entry{})
+		return Of(parseModel(text), specs.Entry{Name: s.product})
 	}
 	return Vocabulary{Options: specs.Entry{Name: s.product}.Options(), product: s.product}
 }

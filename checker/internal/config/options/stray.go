@@ -26,7 +26,8 @@ func (v *view) locksByFile() map[*file]fileLocks {
 		if !isKnown {
 			all.first = l.LockCall
 		}
-		isComputed := l.Lease != nil && !v.leases[l.key].isValid()
+		lease, hasLease := v.leases[l.key]
+		isComputed := l.Lease != nil && hasLease && !lease.isValid()
 		isUnclear := l.State == configfile.LeaseHidden || l.State == configfile.LeaseSetLater || l.State == configfile.LeaseUnread
 		all.open = all.open || isComputed || isUnclear
 		all.expires = all.expires || !l.neverExpires()

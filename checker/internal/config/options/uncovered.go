@@ -29,6 +29,8 @@ func (v *view) problem(l lock) string {
 		return "has a lease that lockcheck cannot compute"
 	case l.neverExpires():
 		return "never expires, so a crash leaves it stuck"
+	case l.ignoresLease():
+		return fmt.Sprintf("ignores its %s, so its lease is %s", argument, l.Spec.DefaultOption)
 	case v.usesDefault(l) && l.Spec.Renews == specs.RenewsWithoutLease:
 		return fmt.Sprintf("has no %s, so it is renewed with a lease of %s", argument, l.Spec.DefaultOption)
 	case v.usesDefault(l):
@@ -82,13 +84,17 @@ func (v *view) requireLease() error {
 	hasDefault := l.Spec.Missing == specs.LibraryDefault
 	// Other options of the client show that these are the files that would set the default.
 	configuresClient := hasDefault && slices.ContainsFunc(v.lenientOptions(), func(c candidate) bool { return c.option.Loop && v.includes(c) })
-	if v.usesFixedDefault(l) || configuresClient {
+	// An ignored lease shows that the user has given the file which they think sets it.
+	hasIgnoredLease := slices.ContainsFunc(v.selectedLocks, lock.ignoresLease)
+	if v.usesFixedDefault(l) || configuresClient || hasIgnoredLease {
 		v.read[l.option.Name] = true
 		return nil
 	}
 
 	remedy, flag := "write its lease in the call", v.leaseFlag(l)
 	switch {
+	case l.neverExpires() && l.Spec.ToSetLease != "":
+		remedy = l.Spec.ToSetLease + ", or for such a lock " + neverExpiresRemedy
 	case l.neverExpires():
 		remedy = "for such a lock, " + neverExpiresRemedy
 	case l.mayNeverExpire(): // a wrapper has its own name and unit for the lease
@@ -140,6 +146,8 @@ func (v *view) requireClearLeases() error {
 
 // reportLocks says what the result leaves out of the product's locks. The flags must be final.
 func (v *view) reportLocks() error {
+	v.warnOfIgnoredLeases()
+
 	var covered []lock
 	groups := map[string][]lock{} // of the others, by their problem
 	var problems []string
@@ -179,6 +187,24 @@ func (v *view) reportLocks() error {
 		v.addEcho("the result does not cover the locks that are not selected: " + lockPlaces(unselected))
 	}
 	return nil
+}
+
+func (v *view) warnOfIgnoredLeases() {
+	locks := slices.DeleteFunc(slices.Clone(v.selectedLocks), func(l lock) bool { return !l.ignoresLease() })
+	if len(locks) == 0 {
+		return
+	}
+	l := locks[0]
+	text := fmt.Sprintf("%s: %s ignores its %s, so the lock is renewed with a lease of %s.", l.call().place(), l.Key.Name, l.Argument.Name, l.Spec.DefaultOption)
+	v.warn(text+sameGoesFor(locks[1:]), "To set a lease, "+l.Spec.ToSetLease+".")
+}
+
+// sameGoesFor returns a further sentence about some locks, or "" if there are none.
+func sameGoesFor(locks []lock) string {
+	if len(locks) == 0 {
+		return ""
+	}
+	return " The same goes for " + lockPlaces(locks) + "."
 }
 
 func (v *view) isDefaultLease(c candidate) bool {
@@ -265,9 +291,7 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	if key := l.shownKey(); key != "" && l.Lease != nil {
 		text += " Its key is " + key + "."
 	}
-	if len(locks) > 1 {
-		text += " The same goes for " + lockPlaces(locks[1:]) + "."
-	}
+	text += sameGoesFor(locks[1:])
 	isNamedWithDefault := known && l.Job != "" && v.usesDefault(l) // see noteDefault
 	if !isNamedWithDefault {
 		v.warn(text, v.adviceOn(l))
@@ -287,7 +311,7 @@ func (v *view) reportUncovered(locks []lock, problem string, covered []lock) {
 	}
 	other.Reason = withChoices(other.Reason, v.choicesOf(append(v.firstAlone(covered), l)...))
 	lease, hasLease := v.leases[l.key]
-	if isGiven {
+	if isGiven || l.ignoresLease() {
 		other.Instead = v.replacement(l)
 	} else if l.Spec.LastResort && hasLease && lease.isUnpinned() {
 		// The suite is older than this reading, and must still open if the call is only a rate limit.
@@ -316,6 +340,9 @@ func (v *view) markerWarning(l lock, covered []lock) specs.Caveat {
 
 // adviceOn says how to get a result about a lock.
 func (v *view) adviceOn(l lock) string {
+	if l.neverExpires() && l.Spec.ToSetLease != "" {
+		return "To set a lease, " + l.Spec.ToSetLease + "."
+	}
 	if l.neverExpires() {
 		return "Give it a lease, or " + neverExpiresRemedy + "."
 	}

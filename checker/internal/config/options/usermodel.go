@@ -66,8 +66,6 @@ func (v Vocabulary) roleName(flag string) []string {
 	return []string{role}
 }
 
-var renewalName = regexp.MustCompile(`heartbeat|renew|refresh|keep-?alive`)
-
 // reportOtherDurations handles a length of time that stands beside the settings of a user's
 // model without being one. Nothing says what the user's application calls the durations that
 // were not found, so it may be any of them.
