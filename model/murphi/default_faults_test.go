@@ -28,8 +28,9 @@ rule "Lose"  --! fault loss
 		{"", "--! off-by-default loss", "[pause restart]"},
 		{"--! off-by-default restart", "--! default-faults pause", "[pause loss]"},
 		{"--! default-faults loss", "--! off-by-default loss", "[loss]"},
-		{"--! off-by-default restrat", "", "off-by-default names restrat, but no rule is a fault of that kind"},
-		{"--! off-by-default loss,loss", "", "off-by-default names loss twice"},
+		{"--! off-by-default restrat", "", "m.murphi:1:5: error: off-by-default names restrat, but no rule is a fault of that kind"},
+		{"--! off-by-default loss,loss", "", "m.murphi:1:5: error: off-by-default names loss twice"},
+		{"", "\n--! default-faults crash", "part.murphi:2:5: error: default-faults names crash, but"},
 		{"--! off-by-default loss\n--! default-faults pause", "", "two lists of default faults"},
 		{"--! default-faults pause\n--! off-by-default loss", "", "two lists of default faults"},
 	} {

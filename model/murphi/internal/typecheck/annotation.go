@@ -307,11 +307,12 @@ func (c *checker) ruleNamed(at syntax.Node, name string) *syntax.Rule {
 
 // faultList checks that an annotation names only the model's kinds of fault, and each once.
 func (c *checker) faultList(key string, list []string, kinds map[string]*syntax.Rule) {
+	at := c.model.Head.FaultChoice
 	for i, kind := range list {
 		if kinds[kind] == nil {
-			c.Errorf(c.fileStart(), "annotation", diag.Choices(kind, c.model.FaultKinds()), "%s names %s, but no rule is a fault of that kind", key, kind)
+			c.Errorf(at, "annotation", diag.Choices(kind, c.model.FaultKinds()), "%s names %s, but no rule is a fault of that kind", key, kind)
 		} else if slices.Contains(list[:i], kind) {
-			c.Errorf(c.fileStart(), "annotation", "", "%s names %s twice", key, kind)
+			c.Errorf(at, "annotation", "", "%s names %s twice", key, kind)
 		}
 	}
 }
