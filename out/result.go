@@ -32,6 +32,11 @@ func TextDetails(w io.Writer, r *report.Report, opt TextOptions) error {
 	return text.Details(w, r, opt)
 }
 
+// TextClosingVerdict repeats the verdict after [Text], for a terminal on which the first one has scrolled away.
+func TextClosingVerdict(w io.Writer, r *report.Report, opt TextOptions) error {
+	return text.ClosingVerdict(w, r, opt)
+}
+
 // JSONVersion writes the JSON formats in one version, 1 or 2. It has the methods Result,
 // Comparison, Matrix, Events, Explanation, Threshold, Tolerances and Map. Version 2 adds
 // caveats and repairs, and may gain keys; the functions of this package write version 1.

@@ -32,8 +32,9 @@ type progress struct {
 
 func newProgress(out io.Writer, verbose bool) *progress {
 	file, isFile := out.(*os.File)
+	obeysEscapes := isFile && isatty.IsTerminal(file.Fd()) && os.Getenv("TERM") != "dumb"
 	return &progress{
-		out: out, verbose: verbose, terminal: isFile && isatty.IsTerminal(file.Fd()),
+		out: out, verbose: verbose, terminal: obeysEscapes,
 		started: time.Now(), violations: map[explore.Property]explore.Schedule{},
 	}
 }

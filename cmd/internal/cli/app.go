@@ -23,6 +23,8 @@ type Env struct {
 	Out, Err io.Writer
 	// OutTerminal and ErrTerminal say whether a person looks at the stream.
 	OutTerminal, ErrTerminal bool
+	// OutSize returns the size of the terminal at Out, or zeros if that is unknown. It may be nil.
+	OutSize func() (columns, rows int)
 	// OutPipe says that another program reads Out.
 	OutPipe bool
 	// Getenv reads a variable of the environment.
@@ -48,6 +50,12 @@ type Env struct {
 	// Now is the clock that paces the progress lines; nil is the real one.
 	Now func() time.Time
 }
+
+// isDumb reports whether a terminal would print control sequences instead of obeying them.
+func (e Env) isDumb() bool { return e.Getenv("TERM") == "dumb" }
+
+// redrawsProgress reports whether a line of progress can replace the previous one.
+func (e Env) redrawsProgress() bool { return e.ErrTerminal && !e.isDumb() }
 
 // app is one run of the program.
 type app struct {

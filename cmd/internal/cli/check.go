@@ -83,13 +83,14 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return nil
 	}
 
-	if err := a.printVerdict(&o.display, r); err != nil {
+	screen := a.newScreen()
+	if err := a.printVerdict(screen, &o.display, r); err != nil {
 		return err
 	}
 	if err := a.complete(ctx, o, p, r, work.details); err != nil {
 		return a.specError(p, err)
 	}
-	if err := a.print(&o.display, r); err != nil {
+	if err := a.printRest(screen, &o.display, r); err != nil {
 		return err
 	}
 	return deliverAll(a, formats, reports, r, &o.appearance)
@@ -125,19 +126,35 @@ func (a *app) check(ctx context.Context, o *checkOptions, p *verify.Plan, work c
 }
 
 // printVerdict writes what needs no advice: the first part of a text result, or the
-// caveats for which JSON version 1 has no place. [app.print] writes the rest.
-func (a *app) printVerdict(d *display, r *report.Report) error {
+// caveats for which JSON version 1 has no place. [app.printRest] writes the rest.
+func (a *app) printVerdict(s *screen, d *display, r *report.Report) error {
 	switch {
 	case d.quiet:
 	case d.format == "text":
-		d.verdictPrinted = true
-		return out.TextVerdict(a.env.Out, r, a.resultOptions(d))
+		return out.TextVerdict(s, r, a.resultOptions(d))
 	case d.format == "json" && a.jsonVersion < 2:
 		for _, text := range r.CaveatList.Of(report.CaveatVacuous, report.CaveatUntested, report.CaveatRestricted, report.CaveatSliced).Texts() {
 			a.warn(out.Harmless(text))
 		}
 	}
 	return nil
+}
+
+// printRest writes what follows [app.printVerdict]. If that pushes the verdict off the screen,
+// it ends with the verdict again.
+func (a *app) printRest(s *screen, d *display, r *report.Report) error {
+	if d.quiet || d.format != "text" {
+		return a.print(d, r)
+	}
+
+	options := a.resultOptions(d)
+	if err := out.TextDetails(s, r, options); err != nil {
+		return err
+	}
+	if !s.hasScrolled() {
+		return nil
+	}
+	return out.TextClosingVerdict(s, r, options)
 }
 
 // complete adds the details to a report, and traces an UNSAFE to its config files.

@@ -84,8 +84,6 @@ type display struct {
 	full    bool
 	stats   bool
 	quiet   bool
-
-	verdictPrinted bool
 }
 
 func (d *display) addFlags(cmd *cobra.Command, quietUsage string) {
@@ -112,11 +110,8 @@ func (a *app) resultOptions(d *display) out.TextOptions {
 
 // print writes the result to stdout.
 func (a *app) print(d *display, r *report.Report) error {
-	switch {
-	case d.silent():
+	if d.silent() {
 		return nil
-	case d.verdictPrinted:
-		return out.TextDetails(a.env.Out, r, a.resultOptions(d))
 	}
 	return inForm(formats, d.format, r, a.resultOptions(d))(a.env.Out)
 }

@@ -9,7 +9,7 @@
 // A file uses only the files before it. The shared ones come first:
 //
 //   - exit, values, annotations, arguments: statuses, flags and arguments
-//   - progress, guard, backend, app, system, signals: one run of the program
+//   - progress, guard, backend, app, screen, system, signals: one run of the program
 //   - files, formats, extensions, display, caveats, github: its inputs and outputs
 //   - resolve, request, config, options, parameters: from the flags to a plan
 //   - faults, help, flag_completion: help and completion

@@ -13,7 +13,7 @@ func Main(args []string, env Env) Exit {
 	if env.Now == nil {
 		env.Now = time.Now
 	}
-	a := &app{env: env, args: args, progress: newProgress(guardWorkflowCommands(env).Err, env.ErrTerminal, env.Now)}
+	a := &app{env: env, args: args, progress: newProgress(guardWorkflowCommands(env).Err, env.redrawsProgress(), env.Now)}
 	a.env.Out = erasingWriter{&quietPipe{w: env.Out}, a.progress}
 	a.env.Err = erasingWriter{env.Err, a.progress}
 	a.env = guardWorkflowCommands(a.env) // outermost, because annotate unwraps it

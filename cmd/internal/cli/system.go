@@ -35,6 +35,7 @@ func System() Env {
 		In: os.Stdin, Out: os.Stdout, Err: os.Stderr,
 		OutTerminal: isatty.IsTerminal(os.Stdout.Fd()),
 		ErrTerminal: isatty.IsTerminal(os.Stderr.Fd()),
+		OutSize:     func() (int, int) { return terminalSize(os.Stdout) },
 		OutPipe:     err == nil && stdout.Mode()&os.ModeNamedPipe != 0,
 		Getenv:      os.Getenv,
 		Interrupts:  interrupts,
@@ -123,5 +124,5 @@ func (a *app) colour(choice string) bool {
 	if force := a.env.Getenv("CLICOLOR_FORCE"); force != "" && force != "0" {
 		return true
 	}
-	return a.env.OutTerminal && a.env.Getenv("NO_COLOR") == "" && a.env.Getenv("TERM") != "dumb"
+	return a.env.OutTerminal && a.env.Getenv("NO_COLOR") == "" && !a.env.isDumb()
 }
