@@ -18,7 +18,8 @@ func (a *app) listCommand() *cobra.Command {
 		Short: "List the products and protocols that can be checked by name",
 		Long: "list prints the built-in library, grouped by the system that stores the lock,\n" +
 			"with each entry's default verdict. WORD selects the entries, real bugs and flags\n" +
-			"that mention it: a store, a product, an API name or a symptom. A word such as\n" +
+			"that mention it: a store, a product, an API name or a symptom. It also finds a\n" +
+			"flag's values by their descriptions, and prefers whole words. A word such as\n" +
 			"Sentinel, GC or NTP also leads to its fault. On a terminal, list without WORD or\n" +
 			"--all prints only the names of the products and main protocols.",
 		Example:           "  lockcheck list\n  lockcheck list redis\n  lockcheck list stuck\n  lockcheck list --format md",
@@ -52,7 +53,7 @@ func (a *app) listCommand() *cobra.Command {
 
 // listMatches prints what a query finds. It is an error if that is nothing.
 func (a *app) listMatches(query string, entries []specs.Entry) error {
-	text, err := listing.Matches(query, entries)
+	text, err := listing.Matches(query, entries, a.env.OutTerminal)
 	if err != nil {
 		return err
 	}

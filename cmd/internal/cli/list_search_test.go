@@ -44,3 +44,17 @@ func TestHintsLeadToTheNextStep(t *testing.T) {
 		}
 	}
 }
+
+func TestListAnswersCommonQuestions(t *testing.T) {
+	const wait = "Redis's WAIT does not cover a failover"
+	for query, want := range map[string]string{
+		"del":    "Flags\n  --release blind: DEL without comparing\n    lockcheck check ttl --release blind\n",
+		"wait":   wait,
+		"faults": "`lockcheck faults`",
+	} {
+		if got := clitest.Run(t, "list", query).Out; !strings.HasPrefix(got, want) {
+			t.Errorf("list %s does not begin with %q:\n%s", query, want, got)
+		}
+	}
+	requireOrder(t, lastScreen(onTerminal(t, "list wait")), wait, "--faults failover")
+}

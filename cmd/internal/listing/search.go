@@ -1,15 +1,12 @@
 package listing
 
 import (
-	"cmp"
 	_ "embed"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
-	"lockcheck/checker/verify"
-	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
@@ -46,32 +43,93 @@ func Search(query string) ([]specs.Entry, error) {
 }
 
 // Matches describes the fault, the real bugs and the flags that a query matches, and the entries
-// that [Search] found for it. It returns "" if there are none.
-func Matches(query string, entries []specs.Entry) (string, error) {
+// that [Search] found for it. It returns "" if there are none. A direct answer comes first, or with
+// answerLast at the end, which is what a terminal shows of a long output.
+func Matches(query string, entries []specs.Entry, answerLast bool) (string, error) {
+	if sameTerm(query, "faults") { // nearly every entry and bug mentions one
+		return paragraph("`lockcheck faults` lists the faults; `lockcheck show NAME` has those of a lock."), nil
+	}
+	sections, err := matchingSections(query, entries)
+	if err != nil {
+		return "", err
+	}
+
+	switch answer := directAnswer(query); {
+	case answer == "":
+	case answerLast:
+		sections = append(sections, answer)
+	default:
+		sections = slices.Insert(sections, 0, answer)
+	}
+	return strings.Join(sections, "\n"), nil
+}
+
+// replicationTerms are the Redis features that users expect to make a failover safe.
+var replicationTerms = []string{"WAIT", "min-replicas-to-write"}
+
+// directAnswer says which fault a query is about, or returns "".
+func directAnswer(query string) string {
+	for _, term := range replicationTerms {
+		if isOneOf(query, []string{term, "Redis " + term}) {
+			answer := "Redis's " + term + " does not cover a failover, because the promoted replica can still lack the lock."
+			return paragraph(answer) + "    lockcheck check redis --faults failover\n"
+		}
+	}
+	if hint := FaultHint(query); hint != "" {
+		return paragraph("With any protocol: " + hint + ".")
+	}
+	return ""
+}
+
+// matchingSections describes what has the words of a query, and then what has them only inside other words.
+func matchingSections(query string, entries []specs.Entry) (sections []string, err error) {
 	var bugs []Topic
 	if err := json.Unmarshal(realBugs, &bugs); err != nil {
-		return "", err
+		return nil, err
 	}
 	bugs = slices.DeleteFunc(bugs, func(t Topic) bool { return !mentions(t.Title+" "+t.Text+" "+t.Command, query) })
 	flags, err := matchingFlags(query)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	var sections []string
-	if hint := FaultHint(query); hint != "" {
-		sections = append(sections, strings.Join(out.Wrap("With any protocol: "+hint+".", 80), "\n")+"\n")
+
+	whole, partial := byWholeWords(entries, query)
+	if whole == nil && len(bugs) == 0 && len(flags) == 0 {
+		whole, partial = entries, nil // there is nothing to prefer
 	}
-	if len(entries) > 0 {
-		sections = append(sections, entryLines(entries))
-	}
-	if len(bugs) > 0 {
-		sections = append(sections, "Real bugs\n"+topicLines(bugs))
+
+	if len(whole) > 0 {
+		sections = append(sections, entryLines(whole))
 	}
 	if len(flags) > 0 {
 		sections = append(sections, "Flags\n"+topicLines(flags))
 	}
-	return strings.Join(sections, "\n"), nil
+	if len(bugs) > 0 {
+		sections = append(sections, "Real bugs\n"+topicLines(bugs))
+	}
+	if len(partial) > 0 {
+		sections = append(sections, paragraph("Inside a longer word: "+strings.Join(partial, ", ")))
+	}
+	return sections, nil
 }
+
+// byWholeWords separates the entries that have the words of a query from the names of the others.
+func byWholeWords(entries []specs.Entry, query string) (whole []specs.Entry, partial []string) {
+	terms := equivalents(query)
+	for _, e := range entries {
+		text := strings.Join(slices.Concat([]string{e.Name, e.Title, e.Backend, e.Family}, e.Aliases, e.Products, e.Keywords), " ")
+		hasWords := slices.ContainsFunc(terms, func(term string) bool { return mentions(text, term) })
+		beginsName := strings.HasPrefix(e.Name, strings.ToLower(query)) // as zk does zkqueue
+		if hasWords || beginsName || abbreviates(query, text) {
+			whole = append(whole, e)
+		} else {
+			partial = append(partial, e.Name)
+		}
+	}
+	return whole, partial
+}
+
+func paragraph(text string) string { return strings.Join(out.Wrap(text, 80), "\n") + "\n" }
 
 func topicLines(topics []Topic) string {
 	var b strings.Builder
@@ -79,77 +137,4 @@ func topicLines(topics []Topic) string {
 		fmt.Fprintf(&b, "  %s\n    %s\n", strings.Join(out.Wrap(t.Title, 78), "\n  "), t.Command)
 	}
 	return b.String()
-}
-
-// matchingFlags returns each parameter and duration that matches a query, with a command for the
-// first protocol that accepts it.
-func matchingFlags(query string) (found []Topic, err error) {
-	entries, err := specs.Entries()
-	if err != nil {
-		return nil, err
-	}
-
-	terms := equivalents(query)
-	searchedSpecs := map[string]bool{}
-	foundTitles := map[string]bool{}
-	for _, entry := range entries {
-		if entry.Base != "" || searchedSpecs[entry.Spec] {
-			continue
-		}
-		searchedSpecs[entry.Spec] = true
-		target, err := verify.Library(entry.Name)
-		if err != nil {
-			return nil, err
-		}
-
-		for _, s := range settingsOf(target) {
-			title := "--" + s.flag + ": " + s.help
-			matches := mentions(title+" "+s.value, query) || isOneOf(s.flag, terms) || isOneOf(s.value, terms)
-			if !matches || foundTitles[title] {
-				continue
-			}
-			if command := s.command(target); command != "" {
-				found = append(found, Topic{Title: title, Command: command})
-				foundTitles[title] = true
-			}
-		}
-	}
-	return found, nil
-}
-
-// A setting is a flag of a model with one value.
-type setting struct {
-	flag, value, help string
-	isDuration        bool
-}
-
-// settingsOf returns every value of a library lock's parameters, and its default durations. A
-// parameter's default comes last, because another value makes the better example.
-func settingsOf(target *verify.Target) (all []setting) {
-	for _, param := range murphi.Params(target.Peek()) {
-		byDefault := cmp.Or(target.Entry.Params[param.Flag], param.Default)
-		for _, value := range param.Values {
-			if value != byDefault {
-				all = append(all, setting{flag: param.Flag, value: value, help: param.Help})
-			}
-		}
-		all = append(all, setting{flag: param.Flag, value: byDefault, help: param.Help})
-	}
-	for _, duration := range murphi.Durations(target.Peek()) {
-		all = append(all, setting{flag: duration.Flag, value: target.Default(duration), help: duration.Ann.Help, isDuration: true})
-	}
-	return all
-}
-
-// command returns a valid check of a lock with the setting, or "". It adds a job that reads if
-// the setting needs one, as a version check does.
-func (s setting) command(target *verify.Target) string {
-	for _, params := range []map[string]string{{}, {"workload": "rmw"}} {
-		params[s.flag] = s.value
-		req := verify.Request{Params: params, Timed: s.isDuration}
-		if _, err := target.Plan(req); err == nil {
-			return "lockcheck check " + req.Command(target.Name)
-		}
-	}
-	return ""
 }

@@ -63,13 +63,26 @@ func mentions(text, query string) bool {
 	return len(wanted) > 0 && !slices.ContainsFunc(wanted, func(stem string) bool { return !slices.Contains(has, stem) })
 }
 
+// abbreviates reports whether a query begins a word of a text, as "postgres" does "PostgreSQL". A short
+// one such as "del" would do so by chance.
+func abbreviates(query, text string) bool {
+	const shortest = 5
+	begins := func(word string) bool { return strings.HasPrefix(word, strings.ToLower(query)) }
+	return len(query) >= shortest && slices.ContainsFunc(wordsOf(text), begins)
+}
+
+// wordsOf returns the words of a text in lower case.
+func wordsOf(text string) []string {
+	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
 // synonyms maps a word that users search for to the one that the library uses.
 var synonyms = map[string]string{"quorum": "majority", "uuid": "guid"}
 
 // stems splits a text into words, and reduces "expires", "expired" and "expiry" to one.
 func stems(text string) []string {
 	const shortest = 4
-	all := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	all := wordsOf(text)
 	for i, word := range all {
 		word = cmp.Or(synonyms[word], word)
 		all[i] = word
