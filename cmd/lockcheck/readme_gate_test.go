@@ -24,8 +24,11 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	t.Chdir(t.TempDir())
-	runProgram(t, writeModel)
-	printed, _ := runProgram(t, writeBaseline)
+	printed, _ := runProgram(t, writeModel)
+	if suggested := printedCommand(t, printed, "init"); suggested != commands[4] {
+		t.Errorf("init --model suggests %q, but the README has %q", suggested, commands[4])
+	}
+	printed, _ = runProgram(t, writeBaseline)
 	baselineGate := regexp.MustCompile(`(?m)^lockcheck (compare .* --baseline .*)$`).FindStringSubmatch(printed)
 	if baselineGate == nil || strings.Contains(printed, "Warning") {
 		t.Fatalf("want a gate without a warning:\n%s", printed)
@@ -64,5 +67,26 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestReadmeGatesAConfigFile(t *testing.T) {
+	section := regexp.MustCompile(`(?m)^lockcheck (init \S+ --config (\S+) [^#\n]*).*\nlockcheck (compare .*)$`)
+	commands := section.FindStringSubmatch(manual(t)[*manualRoot+"/README.md"])
+	if commands == nil {
+		t.Fatal("the README has no gate on a config file")
+	}
+	writeGate, file, gate := commands[1], commands[2], commands[3]
+
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	t.Chdir(t.TempDir())
+	noError(t, os.WriteFile(file, []byte("lockWatchdogTimeout: 30000\n"), 0o644))
+	runProgram(t, writeGate)
+	for lease, want := range map[string]int{"30000": 0, "6000": 1} {
+		noError(t, os.WriteFile(file, []byte("lockWatchdogTimeout: "+lease+"\n"), 0o644))
+		if output, status := runProgram(t, gate); status != want {
+			t.Errorf("with a lease of %s ms: exit status %d, want %d:\n%s", lease, status, want, output)
+		}
 	}
 }

@@ -96,30 +96,28 @@ func TestStarterGate(t *testing.T) {
 	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
 	firstOfEachOutcome := effort.EveryNth(t, len(starterEdits), starterEdits, func(e starterEdit) string { return e.finds })
 	edits := effort.NamedRows(t, firstOfEachOutcome, func(e starterEdit) string { return e.name }, everyday...)
-	gateStarterEdits(t, effort.Size("--clients 2", "--clients 3"), edits)
+	gateStarterEdits(t, effort.Size(" --faults pause", ""), edits)
 }
 
-// With two clients the gate is quick enough for every edit.
-func TestStarterGateWithTwoClients(t *testing.T) {
+// With two faults the gate is quick enough for every edit.
+func TestStarterGateWithTwoFaults(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	gateStarterEdits(t, "--clients 2", starterEdits)
+	gateStarterEdits(t, " --faults pause,crash", starterEdits)
 }
 
 // gateStarterEdits follows the advice of init --model, and then edits the model.
-func gateStarterEdits(t *testing.T, clients string, edits []starterEdit) {
+func gateStarterEdits(t *testing.T, faults string, edits []starterEdit) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	t.Chdir(t.TempDir())
 	const model = "mine.murphi"
 
 	printed, _ := runProgram(t, "init --model "+model)
-	starter := strings.Replace(string(fileContents(t, model)), "GUARD: none", "GUARD: fencing", 1)
-	noError(t, os.WriteFile(model, []byte(starter), 0o644))
-	writeBaseline := strings.Replace(printedCommand(t, printed, "init"), "--clients 3", clients, 1)
-	printed, _ = runProgram(t, writeBaseline)
+	starter := string(fileContents(t, model))
+	printed, _ = runProgram(t, printedCommand(t, printed, "init")+faults)
 	withBaseline := printedCommand(t, printed, "compare")
-	// A mistake may be there before the baseline is stored, so the gate must also work without one.
-	withoutBaseline, _, _ := strings.Cut(withBaseline, " --baseline")
+	// A baseline accepts a lesser harm that is there before it is stored, so the guide has a gate without one.
+	withoutBaseline := "compare " + model + " --fencing --expect safe --fail-on untested,vacuous"
 
 	for _, e := range edits {
 		t.Run(e.name, func(t *testing.T) {

@@ -148,7 +148,7 @@ func (a *app) runInitModel(o *initOptions) error {
 	file := phrase.Shell(o.model)
 	next := fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.Remark, phrase.Quote(o.model), first.Command, file, first.Flags)
 	if first.Gate != "" {
-		next += fmt.Sprintf("\nOnce a check is SAFE, add its flags to this command to gate it in CI:\nlockcheck init %s %s", file, first.Gate)
+		next += fmt.Sprintf("\nOnce a check is SAFE, gate it in CI. Replace --fencing with that check's flags:\nlockcheck init %s%s", file, first.Gate)
 	}
 	return a.writeStarter(to, first.Text, next)
 }

@@ -33,12 +33,11 @@ type Model struct {
 	Command string // takes the file
 	Flags   string // follow the file; empty or with a leading space
 	Remark  string // a line to print first, or empty
-	Gate    string // the flags of init that gate the model, or empty
+	Gate    string // follows the file in the command of init that gates the model; may be empty
 }
 
-// starterGate also fails if an edit only hides the race, as when a pause never ends. Some
-// mistakes need a third client, such as storage that remembers a token which it has rejected.
-const starterGate = "--clients 3 --expect safe --fail-on untested,vacuous"
+// starterGate is the README's gate, which stores a table of the model beside ZooKeeper's lock.
+const starterGate = ",zkqueue --fencing"
 
 // ErrUnknownModel means that a name is neither a starter nor in the library.
 var ErrUnknownModel = errors.New("unknown model")
