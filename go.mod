@@ -2,6 +2,9 @@ module lockcheck
 
 go 1.26
 
+// An older Go downloads this release. Without the line it may ask for go1.26, which does not exist.
+toolchain go1.26.0
+
 require (
 	github.com/agext/levenshtein v1.2.1
 	github.com/dgraph-io/ristretto/v2 v2.4.2

@@ -30,7 +30,7 @@ jobs:
           fetch-depth: 0 # the lint step compares with an earlier commit
       - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # go.mod would select 1.26.0, and some modules need a later one
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with: # .ci/run installs Temporal, SeaweedFS, Consul, MySQL and Node with it
           micromamba-version: 2.0.2-0

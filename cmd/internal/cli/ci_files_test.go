@@ -126,3 +126,20 @@ func TestPreCommitHook(t *testing.T) {
 		t.Errorf("with a suite: %+v", got)
 	}
 }
+
+// Go 1.22 takes the line "go 1.26" for the name of a toolchain, and cannot download that. A patch
+// release in that line would instead force users to raise their own.
+func TestAnOlderGoFindsTheToolchain(t *testing.T) {
+	module, err := os.ReadFile("../../../go.mod")
+	if err != nil {
+		t.Fatal(err)
+	}
+	language := regexp.MustCompile(`(?m)^go (\d+\.\d+)$`).FindSubmatch(module)
+	if language == nil {
+		t.Fatal("go.mod has no line go without a patch release")
+	}
+	// A later patch release would make an installed Go download another.
+	if want := "\ntoolchain go" + string(language[1]) + ".0\n"; !strings.Contains(string(module), want) {
+		t.Errorf("go.mod lacks %q", want)
+	}
+}
