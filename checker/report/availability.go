@@ -102,6 +102,7 @@ type Wait struct {
 
 	// If a run of a user's model exceeds its declared wait, one of these is set.
 	AtMost  bool   // Longest is the requested limit, which no run exceeds
+	Stuck   bool   // Never holds for some run, in which a waiter may be stuck instead of the lock
 	Exceeds string // the time after which the lock can still stand; Unknown says so too
 }
 
@@ -334,6 +335,8 @@ func (a *Availability) waitText() string {
 
 	wait := a.WorstWait()
 	switch {
+	case wait.Stuck:
+		return "after the holder dies, the others can stay blocked for good"
 	case wait.Never:
 		return "after the holder dies, the lock stays blocked until someone deletes it"
 	case wait.Exceeds != "":

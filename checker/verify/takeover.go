@@ -27,7 +27,7 @@ func (p *Plan) AddsProperty(name string) bool {
 
 // showsMissedTakeover reports whether the counterexample of r is a run of a [Plan.TakeoverPlan].
 func (p *Plan) showsMissedTakeover(r *report.Report) bool {
-	if p.Request.MaxFailover == "" || r.Model.SHA256 != p.checksum() {
+	if p.Request.MaxFailover == "" || r.Model.SHA256 != p.Target.Checksum() { // it has no added invariants
 		return false
 	}
 	violation := r.Violation()

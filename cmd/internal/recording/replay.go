@@ -119,7 +119,7 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 	derived := "" // the duration that follows from --job-time
 	if job, ok := r.durations["job-time"]; ok {
 		req.Params["job-time"] = job
-		if p, err := t.Plan(req); err == nil && slices.ContainsFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool {
+		if p, err := r.planRequest(t, req); err == nil && slices.ContainsFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool {
 			return d.Flag == t.FlagOf("work") && d.Follows("JOB_TIME")
 		}) {
 			derived = t.FlagOf("work")

@@ -217,8 +217,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report, confirme
 func attributeToLock(loop, lock *report.Report) {
 	loop.Model.Name = lock.Model.Name
 	loop.Model.Title = lock.Model.Title
-	loop.Library = lock.Library || loop.Model.SHA256 != lock.Model.SHA256 // loop models are the library's
-	loop.OtherConditions = nil                                            // of the loop as if it were a user's model
+	loop.OtherConditions = nil // of the loop as if it were a user's model
 	loop.Origins = lock.Origins
 	loop.Sources = lock.Sources
 	loop.Config.Changed = lock.Config.Changed
@@ -297,6 +296,7 @@ func (q requirement) check(ctx context.Context, c subject.Check, figures *report
 	}
 
 	r = loop.Report(res)
+	r.Library = true
 	r.Skipped = nil // the user did not ask about the loop's other properties
 	dropInternalCaveats(r)
 	if s.assumes == declarationSuffices {

@@ -48,8 +48,10 @@ func (c Confirmation) Limit() *checker.Limit { return c.limit }
 // Correct changes the figures that a model declares to what its rules show.
 func (c Confirmation) Correct(a *report.Availability) {
 	switch c.outcome {
-	case neverFreed, leftStuck:
+	case neverFreed:
 		setBlocked(a)
+	case leftStuck:
+		setAfterCrash(a, report.Wait{Never: true, Stuck: true})
 	case exceedsRequired:
 		worst := a.WorstWait()
 		unknown := "in the model, a dead holder's lock can still stand after " + c.bound

@@ -34,7 +34,9 @@ func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
 		{"stuck", "40s", slices.Concat(advicetest.WaitersSteal(), expirySetLater), "m.murphi [Acquire Crash]"},
 		{"the declared time is too long", "20s", expirySetLater, "declared.murphi [Acquire Crash TimeUp]"},
 	} {
-		plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "max-failover="+c.limit)
+		// An added invariant changes the checksum of the plan, but not that of the shown run.
+		req := verify.Request{MaxFailover: c.limit, Faults: "none", Invariants: []string{"newest <= version"}}
+		plan := advicetest.Must(advicetest.Heartbeat(c.edits...).Plan(req))
 		r := advicetest.Must(plan.Check(t.Context()))
 		violation := r.Violation()
 		var rules []string
@@ -49,7 +51,7 @@ func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
 
 		// Pictures and SARIF replay the run on the plan that the report names.
 		shown := plan.PlanOf(r)
-		if _, err := shown.Restore(r.Result); err != nil || shown == plan {
+		if _, err := violation.Trace.Replay(shown.Model, shown.Ranks); err != nil || shown == plan {
 			t.Errorf("%s: the run is not one of its own plan: %v", c.name, err)
 		}
 	}

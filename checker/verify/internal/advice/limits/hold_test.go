@@ -13,7 +13,7 @@ import (
 func TestSlowestTakeover(t *testing.T) {
 	const (
 		late   = "blocked for more than 40s"
-		stuck  = "stays blocked"
+		stuck  = "blocked for good"
 		inTime = "blocked for 32s."
 	)
 	retries := func(delay string) []string {
@@ -29,6 +29,16 @@ func TestSlowestTakeover(t *testing.T) {
 		"begin return believes(c);", "begin return believes(c) | phase[c] = granted;",
 	}, advicetest.WithRules(`rule "Reply"  --! delay [0, inf)
 		runs(c, granted) ==> begin phase[c] := working; note_grant(c); end;`)...)
+	handsOver := append([]string{
+		"  newest: token_t; ", "  next: client;\n  newest: token_t; ",
+		"clear paused;", "clear paused; undefine next;",
+		"begin undefine holder; note_expiry(c); end;", `begin
+			undefine holder; note_expiry(c);
+			if !isundefined(next) then holder := next; phase[next] := working; note_grant(next); undefine next; end;
+		end;`,
+		"then undefine holder; end;\n    reset(c);", "then undefine holder; undefine next; end;\n    reset(c);",
+	}, advicetest.WithRules(`rule "Enqueue"  --! delay [0, 1s]
+		runs(c, idle) & holds(c) & isundefined(next) ==> begin next := c; end;`)...)
 	staysDead := []string{
 		"  newest: token_t; ", "  dead: array [client] of boolean;\n  newest: token_t; ",
 		"clear paused;", "clear paused; clear dead;",
@@ -95,6 +105,7 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the owner must acquire again, and the expiry is set later", slices.Concat(promptOwner, advicetest.ExpirySetLater()), "", late},
 		{"the same, and only note_grant marks an acquire", slices.Concat(promptOwner, withoutRole, advicetest.ExpirySetLater()), "", late},
 		{"the owner must acquire again, and a reply reports the grant", slices.Concat(promptOwner, grantByReply), "", inTime},
+		{"the expiry hands the row to a waiter, which may be its restarted holder", handsOver, "", inTime},
 
 		{"unedited", nil, "", inTime},
 		{"a dead client believes", staysDead, "", inTime},
@@ -122,7 +133,7 @@ func TestSlowestTakeover(t *testing.T) {
 			"max-failover=24h", "only declared: some run exceeds it, and the search for the slowest takeover is too large"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if i >= 10 {
+			if i >= 11 {
 				effort.SkipBelow(t, effort.Standard)
 			}
 			plan := advicetest.Plan(advicetest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)

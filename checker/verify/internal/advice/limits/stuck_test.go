@@ -13,7 +13,7 @@ import (
 // No lock here can be judged by its slowest run. So it fails only if a crash leaves it stuck.
 func TestCrashThatLeavesTheLockStuck(t *testing.T) {
 	const (
-		stuck    = "stays blocked"
+		stuck    = "blocked for good"
 		declared = "only declared"
 	)
 	steals := advicetest.WaitersSteal()
