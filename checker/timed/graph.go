@@ -52,9 +52,10 @@ type Graph struct {
 // tuning holds sizes on which no verdict depends. Tests make them tiny, so that small
 // models take every path.
 type tuning struct {
-	batch           int   // nodes per task
-	leastSweep      int64 // bytes of the zone cache before it drops unused zones
-	alwaysLookAhead bool  // even in a small search
+	batch            int   // nodes per task
+	leastSweep       int64 // bytes of the zone cache before it drops unused zones
+	alwaysLookAhead  bool  // even in a small search
+	buildBeyondLimit bool  // follow every step of the last level; see [search.isCutOff]
 }
 
 // start is a start state, or one that fails.

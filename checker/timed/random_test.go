@@ -130,6 +130,11 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 		if err := compareTuning(t, g, p.Settings.Delay, r); err != nil {
 			return "", fmt.Errorf("symmetry %v: %w", symmetry, err)
 		}
+		if symmetry == vm.On {
+			if err := compareLimits(t, g, p.Settings.Delay, r, tickAnswer(want)); err != nil {
+				return "", err
+			}
+		}
 	}
 	if off, on := answer(results[0]), answer(results[1]); off != on {
 		return "", fmt.Errorf("without symmetry %s\nwith symmetry    %s", off, on)

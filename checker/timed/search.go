@@ -37,6 +37,7 @@ type search struct {
 	ahead       *lookahead // nil until it is needed
 	verdictOnly bool       // depths and covers are not needed
 	everyLevel  bool       // no lookahead may finish the search
+	lastLevel   bool       // a limit forbids the level after this one
 }
 
 // visit is a zone of a node.
@@ -68,7 +69,7 @@ func (s *search) run(enough func(*search) bool) error {
 		return err
 	}
 	var left []visit // of the level
-	s.upcoming = func(list []visit) []visit { return append(list, left[:min(len(left), prefetchVisits)]...) }
+	s.upcoming = func(list []visit) []visit { return append(list, left[:min(len(left), s.prefetchSize())]...) }
 	for depth := 0; ; depth++ {
 		s.settle(depth)
 		switch {
@@ -83,6 +84,7 @@ func (s *search) run(enough func(*search) bool) error {
 			return err
 		}
 		limit := s.passed(depth)
+		s.lastLevel = limit != nil && !s.g.buildBeyondLimit
 		s.progress(depth)
 		before := slices.Clone(s.broken)
 		for i, v := range s.level {
@@ -190,6 +192,9 @@ func (s *search) expand(v visit, depth int) error {
 			s.violate(st.row, depth+1)
 			continue
 		}
+		if s.isCutOff() {
+			continue
+		}
 		if e.link == unlinked {
 			if err := s.prefetch(v); err != nil {
 				return err
@@ -203,9 +208,22 @@ func (s *search) expand(v visit, depth int) error {
 	return nil
 }
 
+// isCutOff reports whether a new zone is known to lie beyond the limit. One shows that
+// the search is incomplete, so the remaining steps are counted, but not followed.
+func (s *search) isCutOff() bool { return s.lastLevel && len(s.touched) > 0 }
+
 // A prefetch is large enough to keep the workers busy, and small enough to notice a
 // limit soon.
 const prefetchVisits, prefetchSuccessors = 8192, 1 << 18
+
+// prefetchSize is how many visits a prefetch looks ahead. In the last level, one of the
+// first visits nearly always finds a new zone, and the rest would be wasted.
+func (s *search) prefetchSize() int {
+	if s.lastLevel {
+		return preloadVisits
+	}
+	return prefetchVisits
+}
 
 // prefetch extends the graph by the steps that are possible from v and from the
 // visits after it. Running the model is most of a search's work, and this is what
