@@ -88,11 +88,11 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 		questions := slices.Concat(jobFlags, timeFlags, []string{"--clients=2", "--workload=write", "--hold=fits"})
 		flags := []string{questions[int(seed)%len(questions)]}
 		for _, flag := range []string{drawSetting(r), drawParameter(r, target.Peek()), "--fencing=true"} {
-			name, _, _ := strings.Cut(flag, "=")
-			if r.IntN(2) == 0 && !slices.ContainsFunc(flags, func(f string) bool { return strings.HasPrefix(f, name+"=") }) {
-				flags = append(flags, flag)
+			if r.IntN(2) == 0 {
+				flags = addIfUnset(flags, flag)
 			}
 		}
+		flags = addIfUnset(flags, "--max-states=100000") // some tables of five clients take many minutes
 		faults := "--faults=" + pick(r, "none", "none", "pause", "pause", "pause,duplicate")
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			table := slices.Concat([]string{"compare"}, columns, flags, []string{faults})
@@ -119,6 +119,15 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	if len(outcomes) != 4 {
 		t.Errorf("the tables do not have every outcome: %v", outcomes)
 	}
+}
+
+// addIfUnset appends a flag, unless flags has one of that name.
+func addIfUnset(flags []string, flag string) []string {
+	name, _, _ := strings.Cut(flag, "=")
+	if slices.ContainsFunc(flags, func(f string) bool { return strings.HasPrefix(f, name+"=") }) {
+		return flags
+	}
+	return append(flags, flag)
 }
 
 // requireSafe checks a column that has passed with every flag that check takes for it.
