@@ -166,7 +166,7 @@ func random(rnd *rand.Rand, words, n int) []uint64 {
 
 // The widths lie on both sides of each size of key.
 func TestStatesThatDifferInOneBitStayApart(t *testing.T) {
-	for _, words := range []int{1, 2, 3, 4, 5, 6, 7, 8, 9, 16, 17, 64, 65, 128} {
+	for _, words := range []int{1, 2, 3, 4, 5, 6, 7, 8, 9, 16, 17, 24, 25, 32, 33, 64, 65, 128} {
 		for _, hashed := range []int64{0, alwaysHashed} {
 			s, want, states := store.New(config(words, hashed)), newReference(words), make([]uint64, words)
 			s = want.add(t, s, states)

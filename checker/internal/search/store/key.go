@@ -14,12 +14,12 @@ import (
 // What all clients share lies in the last word (see package vm), so states
 // that resemble each other are neighbours and their differences small.
 type key interface {
-	[1]uint64 | [2]uint64 | [3]uint64 | [4]uint64 | [5]uint64 | [6]uint64 | [8]uint64 | [16]uint64 | [64]uint64 | [128]uint64
+	[1]uint64 | [2]uint64 | [3]uint64 | [4]uint64 | [5]uint64 | [6]uint64 | [8]uint64 | [16]uint64 | [24]uint64 | [32]uint64 | [64]uint64 | [128]uint64
 }
 
 // keyWords returns the width of the key that holds a state of w words.
 func keyWords(w int) int {
-	for _, width := range []int{1, 2, 3, 4, 5, 6, 8, 16, 64} {
+	for _, width := range []int{1, 2, 3, 4, 5, 6, 8, 16, 24, 32, 64} {
 		if w <= width {
 			return width
 		}

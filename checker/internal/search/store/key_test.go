@@ -12,6 +12,8 @@ func TestEveryWordOfAKeyCounts(t *testing.T) {
 	checkEveryWord[[6]uint64](t)
 	checkEveryWord[[8]uint64](t)
 	checkEveryWord[[16]uint64](t)
+	checkEveryWord[[24]uint64](t)
+	checkEveryWord[[32]uint64](t)
 	checkEveryWord[[64]uint64](t)
 	checkEveryWord[[128]uint64](t)
 }

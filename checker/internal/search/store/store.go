@@ -167,6 +167,10 @@ func New(cfg Config) Store {
 		return newHashStore[[8]uint64](w, c, opt)
 	case 16:
 		return newHashStore[[16]uint64](w, c, opt)
+	case 24:
+		return newHashStore[[24]uint64](w, c, opt)
+	case 32:
+		return newHashStore[[32]uint64](w, c, opt)
 	case 64:
 		return newHashStore[[64]uint64](w, c, opt)
 	}
