@@ -180,7 +180,7 @@ func (s *search) expand(depth int) error {
 			return s.stopAtLimit(err, depth, before)
 		}
 		s.progress(depth, done, &before)
-		if s.outOfMemory() {
+		if s.outOfMemory() && !s.stopped() { // a stopped store may have stayed in its larger tables
 			s.rollBack(&Limit{LimitMemory, strconv.FormatInt(s.opt.Store.Memory, 10), depth - 1}, depth, before)
 			return nil
 		}

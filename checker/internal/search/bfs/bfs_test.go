@@ -331,6 +331,44 @@ func TestInterruptionReportsOnlyCheckedLevels(t *testing.T) {
 	}
 }
 
+// cancellingFiles ends a context at its first write.
+type cancellingFiles struct {
+	files
+	cancel func()
+	writes int
+}
+
+func (f *cancellingFiles) Write(name string, data []byte) error {
+	f.cancel()
+	f.writes++
+	return f.files.Write(name, data)
+}
+
+// The memory's tables hold 200 levels of one state, and each level then needs a file.
+func TestInterruptionEndsTheMoveToDisk(t *testing.T) {
+	p := load(t, `var x: 0..1000; startstate begin x := 0; end; rule x < 1000 ==> begin x := x + 1; end;`)
+	for _, resumable := range []bool{false, true} {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		s, dir := search{Program: p}, &cancellingFiles{cancel: cancel}
+		s.Store = store.Config{Memory: 16_000, Spill: func() (store.Directory, error) { return dir, nil }}
+		if resumable {
+			s.Store.Run = &store.RunDir{Directory: dir}
+		}
+		r, err := s.try(ctx)
+		if err != nil || r.Complete || *r.Limit != (bfs.Limit{Kind: bfs.LimitInterrupt, Depth: 198}) {
+			t.Fatalf("resumable %t: error %v, complete %t, limit %v", resumable, err, r.Complete, r.Limit)
+		}
+		if dir.writes != 1 {
+			t.Errorf("resumable %t: %d files were written, want 1", resumable, dir.writes)
+		}
+		want, _ := plainSearch(p)
+		if got := levelsOf(t, r); !slices.EqualFunc(got, want[:201], slices.Equal) {
+			t.Errorf("resumable %t: the levels are %v", resumable, got)
+		}
+	}
+}
+
 // The last level can take longest, and an unfinished look at it shows nothing.
 func TestInterruptionEndsTheInspectionOfTheLastLevel(t *testing.T) {
 	s := search{Program: load(t, cube("false", ""))}

@@ -29,21 +29,33 @@ func (s *runStore[K]) compactAndSpill() error {
 	if b.dir == nil || b.held.Load() == 0 {
 		return nil
 	}
+	for p := range s.allParts {
+		if s.opt.isStopped() { // the rest can be read from memory
+			return nil
+		}
+		if err := b.move(p.blob); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// allParts yields the parts of the levels and of the visited runs, and shared ones twice.
+func (s *runStore[K]) allParts(yield func(*part[K]) bool) {
 	for i := range s.levels {
 		for _, p := range s.levels[i].parts {
-			if err := b.move(p.blob); err != nil {
-				return err
+			if !yield(p) {
+				return
 			}
 		}
 	}
 	for _, r := range s.visited {
 		for _, p := range r.parts {
-			if err := b.move(p.blob); err != nil {
-				return err
+			if !yield(p) {
+				return
 			}
 		}
 	}
-	return nil
 }
 
 // runLimit returns how many visited runs may stay unmerged. Merging stores each

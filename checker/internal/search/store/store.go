@@ -51,7 +51,8 @@ type Store interface {
 	// afterwards.
 	Truncate(level int)
 	// Grow returns the store to continue with after done chunks of a level were
-	// expanded, and the corresponding number of chunks in that store.
+	// expanded, and the corresponding number of chunks in that store. If it is
+	// stopped, that is the same store.
 	Grow(level, done int) (Store, int, error)
 
 	// Charged is the size in bytes that counts against a memory limit. It is
@@ -101,8 +102,8 @@ type Config struct {
 	// Successors, unless 0, is the most successors that a state can have.
 	Successors int64
 
-	// Stopped, if set, is polled during merges, which can take minutes for a large
-	// level. Once it has returned true, it must keep doing so.
+	// Stopped, if set, is polled during merges and while levels are written, which can
+	// take minutes if they are large or many. Once it has returned true, it must keep doing so.
 	Stopped func() bool
 }
 
@@ -114,6 +115,8 @@ type options struct {
 	cache   Cache
 	stopped func() bool // or nil
 }
+
+func (o *options) isStopped() bool { return o.stopped != nil && o.stopped() }
 
 func (c *Config) options() options {
 	opt := options{Tuning: *cmp.Or(c.Tuning, tuningFor(c.Words)), memory: c.Memory, cache: c.Cache, stopped: c.Stopped}
