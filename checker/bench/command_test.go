@@ -130,6 +130,7 @@ func BenchmarkFullCheck(b *testing.B) {
 		{args: "check etcd-fencing --clients 3"},
 		{args: "check etcd-fencing --clients 3 --memory 64MiB"},
 		{args: "check ttl-fencing --clients 4"},
+		{args: "check lease --clients 3 --rounds 6 --symmetry off --ranks off"},
 		{args: "check lease --clients 3 --rounds 8 --symmetry off --ranks off"},
 		{args: "compare --no-cache", suite: ttlSweep(1000)},
 	})
@@ -164,6 +165,7 @@ func BenchmarkTimed(b *testing.B) {
 	benchmarkCommands(b, []command{
 		{args: "check ../timed/testdata/fischer.murphi --clients 10 --symmetry off --timing bounded"},
 		{args: "check ../timed/testdata/csmacd.murphi --clients 10 --timing bounded"},
+		{args: "check ttl-fencing --timing bounded --faults all", status: 1},
 		{args: "check etcd-fencing --pause 100s --clients 3 --quiet"},
 		{args: "check etcd-fencing --pause 100s --clients 3"},
 		{args: "check zkqueue --pause 5s --clients 3"},
