@@ -65,7 +65,7 @@ func TestExamplesLint(t *testing.T) {
 	if !strings.Contains(readFile(t, "../../docs/reference", "live.md"), "```python\n"+readFile(t, "examples/python", "redis_lock.py")+"```") {
 		t.Error("the guide does not show redis_lock.py as it is")
 	}
-	loop := regexp.MustCompile(`(?s)while True:.*break\n`).FindString(readFile(t, "examples/python", "redis_blocking_lock.py"))
+	loop := regexp.MustCompile(`(?s)while True:.*break\n +time.sleep[^\n]*\n`).FindString(readFile(t, "examples/python", "redis_blocking_lock.py"))
 	if !strings.Contains(readFile(t, "../../docs/reference", "live.md"), "```python\n"+loop) {
 		t.Error("the guide does not show the loop of redis_blocking_lock.py as it is")
 	}

@@ -18,6 +18,7 @@ while True:
         until = time.time() * 1000 + ttl_ms
         lock.reacquire()  # sets the full TTL, if the lock is still ours
         break
+    time.sleep(0.05)  # a refused connection fails at once
 print(f"acquired until={until}")
 input()
 lock.release()
