@@ -94,8 +94,8 @@ type Entry struct {
 	RemarkSuggests []string `yaml:"remark-suggests"`
 	// RemarkWhen limits Remark to checks with these parameters, as in [Caveat.When].
 	RemarkWhen map[string]string `yaml:"remark-when"`
-	// Prevention says, by fault kind, how a deployment avoids that fault. It is shown as a note if
-	// the counterexample has the fault, and is inherited like NotApplicable.
+	// Prevention says, by fault kind, how a deployment avoids that fault, or which setting only seems to.
+	// It is shown as a note if the counterexample has the fault, and is inherited like NotApplicable.
 	Prevention map[string]string `yaml:"prevention"`
 	// Contrasts say what some faults need in order to lose data. A product has those of its base too.
 	Contrasts []Contrast `yaml:"contrasts"`

@@ -50,6 +50,7 @@ const (
 	AboutUntimedDuration                    // a duration that only a timed check would use
 	AboutDefaultDurations                   // the durations that nobody gave
 	AboutWorkInLease                        // the work finishes within the lease
+	AboutAdjustment                         // the product uses another value than the given one, and so does the check
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

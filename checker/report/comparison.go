@@ -48,7 +48,7 @@ type Compared struct {
 	// AddsFeatures and Ambiguity are as in [MatrixRow].
 	AddsFeatures []ChangedSetting
 	Ambiguity    string
-	// BrokenTokens says that the check has no report only because the model's token does not always rise.
+	// BrokenTokens says that the check has no report only because the model breaks the rules of its token's type.
 	BrokenTokens bool
 	// TokenFault is the part of Skipped that says where a counter goes back, or is empty.
 	TokenFault string

@@ -23,6 +23,9 @@ type Exposure struct {
 	// Version is Fix, and VersionFirst is true, if that is the version check.
 	Version      *Fix
 	VersionFirst bool
+	// Other is a repair of lost data that needs no other lock server, or nil. No search has confirmed it, and
+	// a result names it only if Fix loses data too, or if the advice is to change servers.
+	Other *OtherRepair
 	// SameJob says that both holders run the same job. Only idempotence helps then, so Fix is nil.
 	SameJob bool
 	// BothAct says how two clients can act as holder at once although storage checks their writes, or is nil.
@@ -34,6 +37,9 @@ type Exposure struct {
 	ExtraClient *FaultEffect
 	// Enough is for an untimed UNSAFE whose run has a pause or a delay. It may be nil.
 	Enough *SufficientFault
+	// TakeoverCommand has the arguments of "lockcheck threshold" that tell how long others wait after a
+	// crash. It is empty unless the request names that fault and leaves the question open.
+	TakeoverCommand string
 	// Lease comes before Fix, for an UNSAFE whose work outlasts its lease. Otherwise it is nil.
 	Lease *LongerLease
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
@@ -128,6 +134,24 @@ type Replacement struct {
 	Title  string   // an imperative clause, with its condition
 	Recipe string   // as in [Exposure]
 }
+
+// OtherRepair is a repair with conditions on the user's data or job, which no check can confirm.
+type OtherRepair struct {
+	Kind     RepairKind
+	Title    string            // a clause, as in [Fix]
+	Params   map[string]string // those that it changes, by flag
+	Property string            // the one that it restores
+	Command  string            // the arguments of "lockcheck check" with the repair and the default faults
+}
+
+// RepairKind classifies an [OtherRepair].
+type RepairKind string
+
+// The kinds, as JSON spells them.
+const (
+	VersionCheckRepair RepairKind = "version-check" // for data outside the lock's store
+	InStoreRepair      RepairKind = "in-store"      // for data in it
+)
 
 // Fix is a repair, checked under every fault.
 type Fix struct {

@@ -99,6 +99,7 @@ func (b adviceBuilder) addAdvice(ctx context.Context) error {
 		return err
 	}
 	b.addFollowUps()
+	b.addOtherRepair(repairs)
 	if b.details.FixBesideSafe && repairs == nil && r.Exposure != nil {
 		// It has a budget of its own, so that the other advice is the same in every format.
 		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {

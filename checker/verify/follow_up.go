@@ -6,6 +6,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
 )
@@ -22,6 +24,9 @@ func (b adviceBuilder) addFollowUps() {
 	req.Deadlock = nil
 	req.AnyClients = ""
 	r.ThresholdCommand = runner{&common}.Command(subject.Figures)
+	if r.Exposure != nil && b.leavesTakeoverOpen() {
+		r.Exposure.TakeoverCommand = common.takeoverCommand()
+	}
 
 	req.Limits = Limits{}
 	resolve.DropRequirements(req)
@@ -32,6 +37,32 @@ func (b adviceBuilder) addFollowUps() {
 		req.Faults = strings.Join(kinds, ",")
 	}
 	r.ExplainCommand = common.command()
+}
+
+// leavesTakeoverOpen reports whether the user names a crash but no limit for the takeover, and threshold
+// has a figure for that. It has none for a lock that fails without any fault.
+func (b adviceBuilder) leavesTakeoverOpen() bool {
+	p, r := b.plan, b.report
+	isCrash := func(fault string) bool {
+		kind, _, _ := strings.Cut(fault, "=")
+		return strings.TrimSpace(kind) == "crash"
+	}
+	namesCrash := slices.ContainsFunc(strings.Split(p.meaning.Typed.Faults, ","), isCrash)
+	if !namesCrash || p.Request.MaxFailover != "" {
+		return false
+	}
+
+	violation := r.Violation()
+	needsNoFault := violation != nil && (r.Faultless.Violated || !advice.HasFault(violation.Trace))
+	return !needsNoFault && subject.DeclaresTakeover(p.config().Entry, p.Model)
+}
+
+// takeoverCommand returns the arguments of "lockcheck threshold" for the plan's lock, without its faults.
+func (p *Plan) takeoverCommand() string {
+	faultless := *p
+	faultless.meaning.Typed.Timed = false
+	request.DropSizedFaults(&faultless.meaning.Typed)
+	return runner{&faultless}.Command(subject.Figures)
 }
 
 // undecidedKinds returns the faults whose effect is the most important undecided question of a report, or nil.

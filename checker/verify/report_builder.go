@@ -213,7 +213,7 @@ func (b reportBuilder) jumpIsHarmless(ctx context.Context) bool {
 
 // plainNote says why a result with plain tokens decides so little.
 func plainNote(res *checker.Result) string {
-	cause := res.PlainCause + " does not use " + phrase.And(res.PlainTypes) + " as a token that always rises."
+	cause := res.PlainCause + " uses " + phrase.And(res.PlainTypes) + " in a way that can be checked only for small tokens."
 	if res.PlainCounter != "" {
 		cause = res.PlainCause + " lowers " + res.PlainCounter + ", which must always rise."
 	}

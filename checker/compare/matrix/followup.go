@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 )
 
 // followUpStates limits a further search that no gate depends on, unless the request has a limit.
@@ -47,7 +48,7 @@ func endedEarly(result *report.Compared) bool {
 // whyEnded tells the user what stopped a search that ended early.
 func whyEnded(result *report.Compared) string {
 	if result.Report != nil && result.Report.Result.PlainTypes != nil && report.Reproducible(result.Report.Result) {
-		return "tokens can repeat or go back"
+		return words.WhyOnlySmallTokens(result.Report.Result.PlainCounter)
 	}
 	if result.Report != nil && result.Report.Result.Limit != nil {
 		return report.LimitText(result.Report.Result.Limit)

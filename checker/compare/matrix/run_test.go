@@ -196,7 +196,7 @@ func TestWhyASearchEnded(t *testing.T) {
 		{safeResult(), false, "the search ended early"},
 		{noResult(), true, "interrupted before it"},
 		{incompleteResult(), true, "the limit on states"},
-		{plainTokens(incompleteResult()), true, "tokens can repeat or go back"},
+		{plainTokens(incompleteResult()), true, "only small tokens could be tried"},
 		{plainTokens(interrupted(incompleteResult())), true, "interrupt"},
 	} {
 		if early, why := endedEarly(c.result), whyEnded(c.result); early != c.early || !matches(why, c.why) {

@@ -74,6 +74,15 @@ func PropertyOf(spec, name string) (Property, bool) {
 	return property, ok
 }
 
+// WhyOnlySmallTokens says, as a clause, why a model that breaks the rules of its token's type is not decided.
+// lowered is the counter that a search has seen go back, or empty. Without it the tokens may well rise.
+func WhyOnlySmallTokens(lowered string) string {
+	if lowered != "" {
+		return "tokens can repeat or go back"
+	}
+	return "only small tokens could be tried"
+}
+
 // MissesGoal says that a goal of a Go model fails under fairness, whether a run loops or gets stuck.
 func MissesGoal(name string) string { return fmt.Sprintf("a run may never reach the goal %q", name) }
 

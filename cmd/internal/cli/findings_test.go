@@ -297,7 +297,7 @@ func TestFailedGateBeginsWithTheWorstChange(t *testing.T) {
 	worstFirst := regexp.MustCompile(`^FAILED: [^-]*- mine.murphi under pause[^:]*: was SAFE, now UNSAFE: an old holder overwrote[^-]* \[VIOLATION\] ` +
 		`at mine.murphi:\d+ ` +
 		`See why lockcheck check mine.murphi --fencing --faults pause - mine.murphi under no fault: `)
-	for model, want := range map[string]string{resets: "was SAFE, now locked out", constant: "not decided: the token does not always rise."} {
+	for model, want := range map[string]string{resets: "was SAFE, now locked out", constant: "not decided: only small tokens could be tried."} {
 		got := oneLine(gate(model))
 		if rest := worstFirst.ReplaceAllString(got, ""); !strings.HasPrefix(rest, want) || strings.Contains(got, "TOP") {
 			t.Errorf("want the lost data with its run, and then %q:\n%s", want, got)

@@ -25,7 +25,7 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 
 		"mysql":                              `Start a new transaction once you have the lock.*rpl_semi_sync_master_timeout`,
 		"row-lease --faults pause":           `after the grant.*LOCK IN SHARE MODE`,
-		"redis --fencing --faults restart":   `appendonly yes and appendfsync always.* Even so The lock can be granted .* A Redis failover`,
+		"redis --fencing --faults restart":   `appendonly yes and appendfsync always.* Even so If you persist only the counter, the lock can be granted .* A Redis failover`,
 		"mongodb":                            `transaction \(needs a replica set\)`,
 		"redlock --nodes 3 --faults restart": `stays down for longer than the longest TTL`,
 		"object-store":                       `Never delete it: .*mark it as free with If-Match`,

@@ -58,6 +58,9 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return cmp.Or(a.sizedFaultHint(cmd, name, kind), faultHint(kind))
 	}
 
+	if hint := a.serverSettingHint(name); hint != "" && faults != nil {
+		return hint
+	}
 	if longer := paramStartingWith(cmd, name); longer != "" {
 		return didYouMean("--" + longer)
 	}
@@ -156,6 +159,25 @@ func (a *app) ownModelHint(flag string) string {
 		return ""
 	}
 	return ", or add it to a copy: `lockcheck init --model mine.murphi --from " + a.target.Entry.Name + "`"
+}
+
+// serverSettingHint returns what the catalogue says of a command or setting of the lock's server that a
+// flag names, such as Redis's WAIT, and how to check the fault that it is for. Otherwise it returns "".
+func (a *app) serverSettingHint(flag string) string {
+	if a.target == nil || a.target.Entry == nil {
+		return ""
+	}
+	// A command is in capitals and a setting has a hyphen, which tells both from ordinary words.
+	isNamed := func(word string) bool {
+		word = strings.Trim(word, ",.:")
+		return word == strings.ToUpper(flag) || word == flag && strings.Contains(flag, "-")
+	}
+	for _, kind := range murphi.FaultKinds {
+		if note := a.target.Entry.Prevention[kind]; slices.ContainsFunc(strings.Fields(note), isNamed) {
+			return note + " To check that fault, use --faults " + kind
+		}
+	}
+	return ""
 }
 
 // renewalWords describe a lock that renews. As a fault, they would stop a renewal that it may not have.

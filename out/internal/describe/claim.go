@@ -165,7 +165,7 @@ func notDecided(r *report.Report, properties []string) string {
 	case limit == nil:
 		return text + "."
 	case hasBrokenTokens(r.Result):
-		return text + ", because tokens can repeat or go back."
+		return text + ", because " + words.WhyOnlySmallTokens(r.Result.PlainCounter) + "."
 	case limit.Kind != checker.LimitBudget: // no property lifts it
 		return text + ": " + report.LimitText(limit) + "."
 	}
@@ -182,7 +182,7 @@ func safeStates(r *report.Report) string {
 	return "every reachable state"
 }
 
-// hasBrokenTokens reports whether a search has left its properties undecided only because the model's tokens do not always rise.
+// hasBrokenTokens reports whether a search has left its properties undecided only because the model breaks the rules of its token's type.
 func hasBrokenTokens(res *checker.Result) bool {
 	return res.PlainTypes != nil && res.Limit != nil && res.Limit.Kind == checker.LimitTokens
 }

@@ -22,6 +22,15 @@ func nextSteps(r *report.Report) (facts Facts) {
 	return nil
 }
 
+// takeoverFacts names the command that answers the other question of a user who asks about a crash.
+func takeoverFacts(r *report.Report) (facts Facts) {
+	if r.Exposure == nil || r.Exposure.TakeoverCommand == "" {
+		return nil
+	}
+	facts = facts.With("Takeover", "this check does not say how long others wait after a crash")
+	return facts.WithCommands("Measure", "lockcheck threshold "+Spell(r, r.Exposure.TakeoverCommand))
+}
+
 // limitHints says how to get past each kind of limit that can end a search early.
 var limitHints = map[string]string{
 	checker.LimitStates:      "raise --max-states",

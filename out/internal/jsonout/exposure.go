@@ -14,6 +14,7 @@ type (
 		Faults   []jsonEffect      `json:"faults"`
 		Fix      *jsonFix          `json:"fix"`
 		Version  *jsonVersionCheck `json:"version_check,omitempty"`
+		Other    *jsonOtherRepair  `json:"other_fix,omitempty"`
 		Reading  *jsonReading      `json:"reading_job,omitempty"`
 		Recipes  []string          `json:"recipes,omitempty"`
 		Lease    *jsonLongerLease  `json:"longer_lease,omitempty"`
@@ -39,6 +40,11 @@ type (
 		Command string       `json:"command"`
 		Faults  []jsonEffect `json:"faults"`
 		Reading *jsonReading `json:"reading_job,omitempty"`
+	}
+	jsonOtherRepair struct {
+		Kind    report.RepairKind `json:"kind"`
+		Text    string            `json:"text"`
+		Command string            `json:"command"`
 	}
 	jsonVersionCheck struct {
 		jsonFix
@@ -102,6 +108,9 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 	}
 	if e.Version != nil {
 		j.Version = &jsonVersionCheck{*repair(e.Version), e.VersionFirst}
+	}
+	if other := describe.OtherRepair(r); other != nil {
+		j.Other = &jsonOtherRepair{other.Kind, describe.OtherRepairText(other), other.Command}
 	}
 	return j
 }

@@ -237,6 +237,9 @@ func (c *Config) Repairs() []specs.Repair {
 // VersionGuard is the value of a guard that accepts a write only if the record is unchanged since its read.
 const VersionGuard = "compare-version"
 
+// InStoreGuard is the value of a guard that checks the lock in each write's transaction.
+const InStoreGuard = "in-store"
+
 // IsRepair reports whether a declared repair, or the version check, sets flag to value. Such a
 // value may override the catalogue, so that a suggested repair works as typed.
 func (c *Config) IsRepair(flag, value string) bool {
@@ -263,7 +266,7 @@ func (c *Config) ChecksVersion(params map[string]string) bool {
 // DataInLockStore reports whether the check's guard keeps the data in the store of the lock. Storage
 // can then check the lock as part of a write, but a failure of that store hits the data too.
 func (c *Config) DataInLockStore() bool {
-	return strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], "in-store")
+	return strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], InStoreGuard)
 }
 
 // Offers reports whether the model has a parameter that can take a value.

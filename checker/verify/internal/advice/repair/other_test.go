@@ -1,0 +1,46 @@
+package repair_test
+
+import (
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/internal/advicetest"
+	"lockcheck/model/effort"
+)
+
+func TestOtherRepair(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	const versionCheck = " --guard compare-version --workload rmw"
+	for _, c := range []struct{ lock, flags, want string }{
+		{"redis", "faults=failover", "redis" + versionCheck},
+		{"redis", "guard=reject-lower faults=failover", "redis" + versionCheck},
+		{"redis", "ttl=30s pause=45s", "redis --guard compare-version --ttl 30s --workload rmw"},
+		{"redis", "acquire-error=succeeds faults=failover", "redis --acquire-error succeeds --guard compare-version --workload rmw --property no-lost-update"},
+		{"shedlock-jdbc", "faults=pause", "shedlock-jdbc --guard in-store"},
+
+		{"bullmq", "faults=failover", ""},                        // both holders run the same job
+		{"redis", "workload=two-resources faults=failover", ""},  // one row has no version for both, and not-for rules out in-store
+		{"redis", "guard=in-store faults=failover", ""},          // the failover would hit the version too
+		{"redis", "workload=rmw faults=failover", ""},            // it is the fix
+		{"redis", "property=no-stale-write faults=failover", ""}, // it allows a stale write
+		{"redis", "property=grant-exclusion faults=failover", ""},
+		{"liquibase", "faults=reap", ""}, // its users cannot change the guard
+	} {
+		t.Run(c.lock+" "+c.flags, func(t *testing.T) {
+			p := advicetest.Plan(advicetest.Library(c.lock), c.flags)
+			p.Request.ShortAdvice = true
+			r := advicetest.Must(p.Check(t.Context()))
+			if err := p.Complete(t.Context(), r, verify.Details{Repairs: true, Brief: true}); err != nil {
+				t.Fatal(err)
+			}
+			got := ""
+			if other := r.Exposure.Other; other != nil {
+				got = other.Command
+			}
+			if r.Result.Verdict != checker.Unsafe || got != c.want {
+				t.Errorf("got %s and %q, want UNSAFE and %q", r.Result.Verdict, got, c.want)
+			}
+		})
+	}
+}
