@@ -69,6 +69,8 @@ func TestWhoseCallItIs(t *testing.T) {
 		{"a.php", "<?php class A { use App\\Cache; }\nCache::lock('a')->get();", "absent"},
 		{"a.php", "<?php App\\Cache::lock('a')->get();", "unsure"},
 		{"a.php", "<?php f(\\Cache::lock('a'));", "absent"},
+		{"a.py", "import redis\nredis.Redis()" + strings.Repeat(".a", maxChain-3) + ".lock('a')", "absent"},
+		{"a.py", "import redis\nredis.Redis()" + strings.Repeat(".a", maxChain-2) + ".lock('a')", "unsure"},
 	})
 }
 

@@ -144,6 +144,7 @@ var callsWithoutLease = []scenario{
 
 	// Every argument must be visible.
 	redisPy(pythonClient+"r.lock('a', **options)", "a.py:3:"+hidden),
+	django("cache.lock('a', **options)", "a.py:2:"+hidden+" | write its lease in the call"),
 	redisPy(pythonClient+"r.lock(*args)", "a.py:3:"+hidden),
 	redisPy(pythonClient+"r.lock('a', lock_class=Timed)", "a.py:3:"+hidden),
 	one("redis", "a.py", pythonClient+"r.set(key, token, nx=True, exat=end)", "a.py:3:"+hidden),
@@ -489,14 +490,17 @@ func TestValuesBesideLockCalls(t *testing.T) {
 		redisson("RLock l;\nl.lock();", " | so the default applies").and("a.yml", "lockWatchdogTimeout: 9000").and("b.yml", "lockWatchdogTimeout: null"),
 		one("redis", "a.py", "r.set('job', t, nx=True, px=100)\nr.set('b', t, nx=True, ex=9)", "?a.py:1: | Its key is job. | 100ms instead").and("b.yml", "EX: 9").pinned("read EX"),
 		redisPy("x = 1", "a.py, A.java: no option found | !check redisson").and("A.java", "import org.redisson.*;\nall.forEach(RLock::lock);"),
+		nodeRedlock("export const LOCK_DURATION = 9000\nredlock.acquire(keys, limit())", "?a.ts:2: | cannot compute | \n--ttl 9s;"),
 	)
 }
 
-func TestWarningSaysHowToSetLease(t *testing.T) {
+func TestWarningAboutLockSaysWhatToDo(t *testing.T) {
 	for _, s := range []scenario{
 		django("cache.lock('a', timeout=9)\ncache.lock('b', 9)", "To set a lease, pass timeout="),
 		redisPy(pythonClient+"r.lock('a', 9)\nr.lock('b')", "Give it a lease"),
 		redisson("l.lockAndGetToken(9, SECONDS);", "To set a lease, call lockAndGetTokenAsync"),
+		redisson("l.lockAndGetToken(9, SECONDS);\nl.lock(5, SECONDS);", "Check it with --config 'A.java#L2'."),
+		one("symfony", "a.php", "<?php $f->createLock('a', 9);\n$f->createLock('b', null);", "Check it with --config 'a.php#L2'."),
 	} {
 		settings, err := s.read([]string{s.args})
 		if err != nil || !slices.ContainsFunc(settings.Caveats, func(c specs.Caveat) bool { return strings.HasPrefix(c.Fix, s.want) }) {

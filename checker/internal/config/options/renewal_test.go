@@ -29,6 +29,7 @@ func TestRenewalIntervalIsNeverDroppedSilently(t *testing.T) {
 		settings("LEASE_RENEWAL_MS = os.getenv('R', 500)", "a.py:2: LEASE_RENEWAL_MS"),
 		yaml("locks: {renewal: {interval: 5s}}", "a.yml:2: locks.renewal.interval"),
 		yaml("lock_refresh: ${T}", "a.yml:2: lock_refresh"),
+		settings("LOCK_RENEWAL = 5; LOCK_RENEWAL = 6", "a.py:2: LOCK_RENEWAL"),
 		yaml("refresh: 5s", "a.yml:2: refresh"),
 		one("patroni", "a.yml", "db: {loop_wait: 5, renewInterval: 5s, dnsRefresh: 5s}", "a.yml:1: db.renewInterval"),
 		one("symfony", "a.yml#a.ttl", "a: {ttl: 10}\nb: {jobRenewal: 5s}", "a.yml:2: b.jobRenewal").with("a.yml#b.jobRenewal"),
