@@ -111,8 +111,7 @@ func (b *batch) startConfirmation() (*trial, Property) {
 			continue
 		}
 		for _, tr := range b.done {
-			promising := tr.seen[p] > 0 && tr.misses[p] == 0 && tr.promptRuns < promptRuns
-			if promising && b.checkTTL(tr) == nil { // a lock that ignores its TTL only seems stuck
+			if tr.awaitsConfirmation(p) && b.checkTTL(tr) == nil { // a lock that ignores its TTL only seems stuck
 				tr.promptRuns++
 				b.planned++
 				b.confirming[p] = true
@@ -121,6 +120,13 @@ func (b *batch) startConfirmation() (*trial, Property) {
 		}
 	}
 	return nil, ""
+}
+
+// awaitsConfirmation reports whether a trial is worth repeating at once. Its first repetition is due
+// even if an earlier run was without the violation, because that may not have reached the fault.
+func (tr *trial) awaitsConfirmation(p Property) bool {
+	steady := tr.misses[p] == 0
+	return tr.seen[p] > 0 && (tr.promptRuns == 0 || steady && tr.promptRuns < promptRuns)
 }
 
 // confirmedBy returns a trial with a violation of p that fails the test, or nil.

@@ -36,6 +36,7 @@ func TestViolationIsConfirmedAtOnce(t *testing.T) {
 		"vpvvp": "pause pause partition partition! reset!",
 		"vivpp": "pause pause pause! partition! reset!",
 		"viipp": "pause pause pause partition reset",
+		"mppvv": "pause partition reset pause pause!",
 	} {
 		if _, got := scripted(t, letters); got != want {
 			t.Errorf("%s: got %s, want %s", letters, got, want)

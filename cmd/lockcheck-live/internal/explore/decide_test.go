@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// outcomes returns a trial with a run for each letter: v violates, p passes, i is inconclusive.
+// outcomes returns a trial with a run for each letter: v violates, p passes, i is inconclusive,
+// m misses its fault.
 func outcomes(schedule, runs string) *trial {
 	s, _ := ParseSchedule(schedule)
 	tr := newTrials(s)[0]
@@ -17,6 +18,7 @@ func outcomes(schedule, runs string) *trial {
 			'v': history("1 A fault, 2 A acquired until=1500, 1005 B acquired until=2000", 0),
 			'p': history("1 A fault", 0),
 			'i': history("1 A fault", time.Second),
+			'm': history("1 A acquired", 0),
 		}[letter]
 		r.schedule = s
 		tr.record(r)
