@@ -1,10 +1,13 @@
 package main
 
 import (
+	"os"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/mattn/go-isatty"
 
 	"lockcheck/cmd/lockcheck-live/internal/explore"
 )
@@ -41,5 +44,28 @@ func TestProgressNamesAConfirmedViolation(t *testing.T) {
 	const first = "Progress: recoverable is violated in schedule acquired:crash. The test goes on; Ctrl-C prints its trace."
 	if len(lines) != 3 || lines[0] != first || !strings.HasSuffix(lines[1], "; recoverable violated, Ctrl-C prints its trace") {
 		t.Errorf("got %q", lines)
+	}
+}
+
+func TestOnlyACapableTerminalGetsEscapeCodes(t *testing.T) {
+	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
+	if err != nil {
+		t.Skip(err)
+	}
+	defer func() { _ = terminal.Close() }()
+	if !isatty.IsTerminal(terminal.Fd()) {
+		t.Skip("/dev/ptmx is no terminal on this system")
+	}
+	for term, want := range map[string]bool{"xterm": true, "dumb": false} {
+		t.Setenv("TERM", term)
+		var screen strings.Builder
+		p := newProgress(terminal, false)
+		p.out = &screen
+		p.print()
+		p.announce(explore.Confirmation{Property: explore.Recoverable})
+		p.show()()
+		if got := strings.ContainsAny(screen.String(), "\r\x1b"); got != want {
+			t.Errorf("TERM=%s: got %q", term, &screen)
+		}
 	}
 }
