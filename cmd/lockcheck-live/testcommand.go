@@ -78,13 +78,8 @@ reports what was found so far: 1 with a confirmed violation, otherwise 3.`,
 			defer stop()
 			progress := newProgress(cmd.ErrOrStderr(), flags.verbose)
 			report, err := flags.run(ctx, progress)
-			switch {
-			case err != nil && ctx.Err() != nil:
-				fmt.Fprintln(cmd.ErrOrStderr(), "lockcheck-live: interrupted; all clients and servers have been stopped")
-			case errors.Is(err, explore.ErrIgnoresTTL):
+			if err := explainEnd(ctx, report, err, progress); err != nil {
 				return err
-			case err != nil:
-				return fmt.Errorf("%w%s", err, progress.seen())
 			}
 			err = render.Formats[flags.format].Write(cmd.OutOrStdout(), report)
 			for _, file := range files {
@@ -114,6 +109,19 @@ reports what was found so far: 1 with a confirmed violation, otherwise 3.`,
 	f.IntVar(&flags.Jobs, "jobs", min(4*runtime.GOMAXPROCS(0), 16), "run `N` schedules at a time")
 	f.DurationVar(&flags.Timeout, "timeout", defaultTimeout, "how long the server and COMMAND may take to start\n")
 	return cmd
+}
+
+// explainEnd takes the outcome of a test, and returns the error to print instead of its report, or nil.
+func explainEnd(ctx context.Context, report *render.Report, err error, progress *progress) error {
+	switch {
+	case ctx.Err() != nil:
+		report.Interrupted = true // also after the last run, so that a script does not go on
+		fmt.Fprintln(progress.out, "lockcheck-live: interrupted; all clients and servers have been stopped")
+		return nil
+	case err == nil || errors.Is(err, explore.ErrIgnoresTTL):
+		return err
+	}
+	return fmt.Errorf("%w%s", err, progress.seen())
 }
 
 // validate checks the flags and completes the options.

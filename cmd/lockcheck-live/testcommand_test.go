@@ -1,10 +1,15 @@
 package main
 
 import (
+	"context"
+	"io"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+
+	"lockcheck/cmd/lockcheck-live/internal/explore"
+	"lockcheck/cmd/lockcheck-live/internal/render"
 )
 
 func TestBadArguments(t *testing.T) {
@@ -74,5 +79,18 @@ func TestOnlyRedisReapsByDefault(t *testing.T) {
 		if err := flags.selectFaults(); err != nil || slices.Contains(flags.Faults, "reap") != want {
 			t.Errorf("%q: got %v, %v", args, flags.Faults, err)
 		}
+	}
+}
+
+// Such an interrupt comes while the servers are being stopped.
+func TestInterruptAfterTheLastRunIsNoPass(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	for _, want := range []explore.Verdict{explore.Passed, explore.Incomplete} {
+		report := &render.Report{Result: &explore.Result{}}
+		if err := explainEnd(ctx, report, nil, newProgress(io.Discard, false)); err != nil || report.Verdict() != want {
+			t.Errorf("got %s, %v, want %s", report.Verdict(), err, want)
+		}
+		interrupt()
 	}
 }

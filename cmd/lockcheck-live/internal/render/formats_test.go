@@ -174,6 +174,8 @@ func TestInterruptedReport(t *testing.T) {
 		"text":  {"INCOMPLETE", note, "and unconfirmed", "Unconfirmed: mutual-exclusion", "A is paused"},
 		"json":  {`"not_reached": [], `, note},
 		"junit": {`errors="1"`, note, "Unconfirmed: "},
+		"svg":   {"Unconfirmed: A and B"},
+		"dot":   {"Unconfirmed: A and B"},
 	} {
 		var b strings.Builder
 		err := Formats[name].Write(&b, r)
@@ -182,6 +184,17 @@ func TestInterruptedReport(t *testing.T) {
 				t.Errorf("%s: %v, want %q in:\n%s", name, err, want, &b)
 			}
 		}
+	}
+}
+
+func TestInterruptThatLeftNoScheduleOut(t *testing.T) {
+	r := sample(explore.NotFound)
+	if got := r.interruption(); !strings.Contains(got, "after the schedules") {
+		t.Errorf("after a run: got %s", got)
+	}
+	r.Ran = nil
+	if got := r.interruption(); !strings.Contains(got, "before it had finished") {
+		t.Errorf("before any run: got %s", got)
 	}
 }
 

@@ -55,12 +55,13 @@ func (r *Report) picture() (*report.Report, *checker.PropertyResult) {
 	for _, status := range []explore.Status{explore.Violated, explore.Undecided, explore.Allowed} {
 		if i := slices.IndexFunc(r.Findings, func(f explore.Finding) bool { return f.Status == status && f.Violation != nil }); i >= 0 {
 			name, v := string(r.Findings[i].Property), r.Findings[i].Violation
+			title := r.caution(r.Findings[i]) + v.Summary
 			q := checker.PropertyResult{Name: name, Decision: checker.Violated, Trace: r.trace(v.Steps)}
 			return &report.Report{
 				Model:    report.Model{Name: tool},
 				Result:   &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{q}},
 				Owners:   report.Owners{"owner": report.Node},
-				Meanings: map[string]report.Meaning{name: {Broken: v.Summary}},
+				Meanings: map[string]report.Meaning{name: {Broken: title}},
 				Origin:   report.Replayed,
 			}, &q
 		}

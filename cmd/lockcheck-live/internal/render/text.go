@@ -95,6 +95,14 @@ func (r *Report) finding(p explore.Property) explore.Finding {
 	return r.Findings[slices.Index(explore.Properties, p)]
 }
 
+// caution starts the title of a violation that an interrupt has left unconfirmed.
+func (r *Report) caution(f explore.Finding) string {
+	if f.Status == explore.Undecided && r.Interrupted {
+		return "Unconfirmed: "
+	}
+	return ""
+}
+
 // counterexample leaves out the steps and scripts that the findings above it have shown.
 func (r *Report) counterexample(f explore.Finding, above []explore.Finding) string {
 	v := f.Violation
@@ -106,14 +114,11 @@ func (r *Report) counterexample(f explore.Finding, above []explore.Finding) stri
 		with += fmt.Sprintf(", at a lease of %v", lease)
 	}
 	heading := fmt.Sprintf("%s is violated %s, in %d of %s:", f.Property, with, v.Seen, plural(v.Seen+v.Missed, "run"))
-	if f.Status == explore.Undecided && r.Interrupted {
-		heading = "Unconfirmed: " + heading
-	}
 	label := "Replay  "
 	if v.Seen == 1 {
 		label = "Retry   " // it may well pass
 	}
-	lines := []string{hang("", heading), hang("", v.Summary+"."), ""}
+	lines := []string{hang("", r.caution(f)+heading), hang("", v.Summary+"."), ""}
 
 	// Steps and scripts that a violation above has shown are not repeated.
 	skipped := 0
