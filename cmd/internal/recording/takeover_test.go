@@ -1,0 +1,62 @@
+package recording
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker/verify"
+	"lockcheck/out"
+	"lockcheck/specs"
+)
+
+// missedTakeover returns the JSON of a check that misses --max-failover.
+func missedTakeover(t *testing.T, target *verify.Target, req verify.Request) string {
+	t.Helper()
+	p, err := target.Plan(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := p.Check(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var text strings.Builder
+	if err := out.JSON(&text, r); err != nil {
+		t.Fatal(err)
+	}
+	return text.String()
+}
+
+func TestGenericTakeoverIsAboutItsLock(t *testing.T) {
+	named := verify.FromText("mine.murphi", specs.HeartbeatStarter)
+	unnamed := verify.FromText("locks/other.murphi", strings.Replace(specs.HeartbeatStarter, "--! protocol", "-- protocol", 1))
+	targets := []*verify.Target{named, unnamed, library(t, "redis-py"), library(t, "symfony")}
+
+	for _, recorded := range targets {
+		rec, err := Parse("run.json", []byte(missedTakeover(t, recorded, verify.Request{MaxFailover: "1s"})), "")
+		if err != nil || rec.Loop() == nil {
+			t.Fatalf("%s: no run of a loop model: %v", recorded.Name, err)
+		}
+		for _, target := range targets {
+			if got := rec.IsAbout(target); got != (target == recorded) {
+				t.Errorf("a recording of %s is about %s: %t", recorded.Name, target.Name, got)
+			}
+		}
+	}
+}
+
+func TestOwnTakeoverReplaysOnlyOnItsModel(t *testing.T) {
+	const expiry = "[TTL - SKEW, TTL + SKEW]"
+	slow := verify.FromText("mine.murphi", strings.Replace(specs.HeartbeatStarter, expiry, "[TTL - SKEW, 1m]", 1))
+	text := missedTakeover(t, slow, verify.Request{MaxFailover: "40s"})
+
+	if got, _ := outcome(t, text, slow); got != "unsafe " {
+		t.Errorf("on its own model: %s", got)
+	}
+	if got, ok := outcome(t, text, verify.FromText("mine.murphi", specs.HeartbeatStarter)); ok {
+		t.Errorf("on the repaired model: %s", got)
+	}
+	if got, ok := outcome(t, strings.ReplaceAll(text, "fails-over", "other"), slow); ok {
+		t.Errorf("with an unknown property: %s", got)
+	}
+}
