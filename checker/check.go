@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/big"
 	"runtime/debug"
+	"strconv"
 
 	"lockcheck/checker/internal/search/bfs"
 	"lockcheck/checker/internal/search/counterexample"
@@ -95,7 +96,12 @@ func (c *pipeline) decide(ctx context.Context, m *store.Manifest) (err error) {
 	pool := worker.NewPool(c.sys, c.table, c.opt.workers(), c.opt.Deadlock == DeadlockStuttering)
 	opt := c.searchOptions(m)
 	c.slicing.opt = *c.opt
-	opt.Shortcut = func(r *bfs.Result, depth int) (bool, error) { return c.slicing.attempt(ctx, r, depth) }
+	opt.Shortcut = func(r *bfs.Result, depth int) (bool, error) {
+		if finished, err := c.slicing.attempt(ctx, r, depth); finished || err != nil {
+			return finished, err
+		}
+		return c.stopIfEnough(r, depth), nil
+	}
 	if c.search, err = bfs.Run(ctx, pool, opt); err != nil {
 		return err
 	}
@@ -105,6 +111,20 @@ func (c *pipeline) decide(ctx context.Context, m *store.Manifest) (err error) {
 		})
 	}
 	return err
+}
+
+// stopIfEnough asks [Options.Enough] before a level is expanded, and reports whether the search ends.
+func (c *pipeline) stopIfEnough(s *bfs.Result, depth int) bool {
+	if c.opt.Enough == nil || s.Found.Any() {
+		return false
+	}
+	stopped := *s
+	stopped.Limit = &bfs.Limit{Kind: LimitBudget, Value: strconv.FormatInt(s.States, 10), Depth: depth - 1}
+	if !c.opt.Enough(c.resultOf(&stopped, &stopped), spareMemory(c.opt.Memory, s)) {
+		return false
+	}
+	s.Limit = stopped.Limit
+	return true
 }
 
 func (c *pipeline) run(ctx context.Context, m *store.Manifest) (*Result, error) {
@@ -118,7 +138,7 @@ func (c *pipeline) run(ctx context.Context, m *store.Manifest) (*Result, error) 
 		}
 		return nil, newSpecError(p.Trace)
 	}
-	r := c.result()
+	r := c.resultOf(cmp.Or(c.slicing.result, c.search), c.search)
 	for row := range r.Properties {
 		if p := &r.Properties[row]; p.Decision == Violated && !c.opt.NoTraces {
 			if err := c.addTrace(ctx, p, row); err != nil {
@@ -158,11 +178,10 @@ func (c *pipeline) report(s *bfs.Result, p Progress) {
 	c.opt.Progress(p)
 }
 
-// result returns the decisions and counts, without traces.
-func (c *pipeline) result() *Result {
-	s := cmp.Or(c.slicing.result, c.search)
-	r := &Result{Limit: (*Limit)(s.Limit), States: s.States, Transitions: s.Transitions, Sliced: s != c.search}
-	r.Depth = max(1, s.Store.Levels(), c.search.Store.Levels()) - 1
+// resultOf returns the decisions and counts, without traces. s is the main search, or the slice that finished it.
+func (c *pipeline) resultOf(s, main *bfs.Result) *Result {
+	r := &Result{Limit: (*Limit)(s.Limit), States: s.States, Transitions: s.Transitions, Sliced: s != main}
+	r.Depth = max(1, s.Store.Levels(), main.Store.Levels()) - 1
 	if r.Limit == nil && s.TopBit {
 		r.Limit = c.tokenLimit(r.Depth)
 	}

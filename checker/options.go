@@ -77,6 +77,10 @@ type Options struct {
 	// SliceEarly tries the slice once long before SliceAfter, if the search grows fast. That
 	// slice ends the search only if it exceeds SliceAfter itself, so smaller searches keep their counts.
 	SliceEarly bool
+	// Enough, if set, is asked before each level of a local, untimed search that has found no
+	// violation. It gets the result that the search has if it ends there, with a [LimitBudget], and
+	// returns true to end it. It may use spare bytes for a search of its own; 0 means no limit.
+	Enough func(soFar *Result, spare int64) bool
 
 	// NoTraces leaves out the counterexamples, which can cost more than a small search.
 	NoTraces bool

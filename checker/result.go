@@ -49,6 +49,9 @@ type Result struct {
 	Proof       *Proof // set if the check was for any number of clients
 	// Sliced says that the counts are those of a slice: see [Options.SliceAfter].
 	Sliced bool
+	// WithoutStalls says that package verify has proved the properties on a slice that also forgets who
+	// is paused, delayed or cut off. Rules then counts only the first levels of the exact search.
+	WithoutStalls bool `json:",omitempty"`
 	// Durations says what is known of the durations that an untimed search ignores. The engine
 	// leaves it at zero.
 	Durations DurationStatus `json:",omitempty"`

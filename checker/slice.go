@@ -95,7 +95,18 @@ func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.Syst
 	opt.First = opt.First || !opt.NoTraces
 	opt.SliceAfter = 0
 	opt.Cache = nil
-	opt.Memory = max(opt.Memory-main.Store.Resident(), (opt.Memory+3)/4)
+	opt.Memory = spareMemory(opt.Memory, main)
+	if opt.Enough != nil {
+		opt.Enough = func(soFar *Result, spare int64) bool {
+			soFar.Sliced = true
+			for i, depth := range main.Found.Reached { // the slice no longer looks for those
+				if depth != property.Never {
+					soFar.Covers[i].Reached, soFar.Covers[i].Depth = true, depth
+				}
+			}
+			return !main.Found.Any() && s.opt.Enough(soFar, spare)
+		}
+	}
 	if opt.Progress != nil {
 		opt.Progress = func(p Progress) {
 			p.Violated = main.Table.FirstViolated(&main.Found)
@@ -110,6 +121,11 @@ func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.Syst
 		return err
 	})
 	return r, err
+}
+
+// spareMemory returns the share of a limit that another search may use while the main one waits.
+func spareMemory(limit int64, main *bfs.Result) int64 {
+	return max(limit-main.Store.Resident(), (limit+3)/4)
 }
 
 // shrinks guesses whether a slice is worth a new search. It is if the search has barely begun,

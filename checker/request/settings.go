@@ -219,6 +219,7 @@ var Settings = []*Setting{
 	{Scope: Result, field: func(r *Request) any { return &r.MustHold }},
 	{Scope: Resources, field: func(r *Request) any { return &r.ShortAdvice }},
 	{Scope: Result, field: func(r *Request) any { return &r.HidesDetails }},
+	{Scope: Result, field: func(r *Request) any { return &r.Shortcuts }},
 	{Scope: Resources, field: func(r *Request) any { return &r.InMemory }},
 	{Scope: Resources, field: func(r *Request) any { return &r.CacheStats }},
 	{Scope: Resources, field: func(r *Request) any { return &r.Progress }},

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -18,8 +19,7 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 	if !endedAtResourceLimit(res) || p.Request.Prove {
 		return nil
 	}
-	req := p.meaning.Typed
-	req.Limits = Limits{}
+	req := p.unlimited()
 	alternatives := &report.Alternatives{Smaller: p.smallerCommand(req), FewerClients: p.fewerClientsCommand(req)}
 
 	// Checkpoints and proofs exist only for an untimed search of safety.
@@ -34,6 +34,22 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 		alternatives.Proof = p.proofCommand(req)
 	}
 	return alternatives
+}
+
+// Smaller returns the arguments of a check that is quicker because it checks less, or "". A search
+// that ends at a limit suggests the same. It runs no search, and may be called from [Request.Progress].
+func (p *Plan) Smaller() string {
+	if p.Request.Prove {
+		return ""
+	}
+	return cmp.Or(p.smallerCommand(p.unlimited()), p.fewerClientsCommand(p.unlimited()))
+}
+
+// unlimited returns the user's request without its limits.
+func (p *Plan) unlimited() Request {
+	req := p.meaning.Typed
+	req.Limits = Limits{}
+	return req
 }
 
 // endedAtResourceLimit reports whether a search is INCOMPLETE for lack of states, memory or time, or

@@ -43,6 +43,7 @@ func (p *Plan) check(ctx context.Context, s verdict.Settings, extent verdict.Ext
 	if p.Request.HasRequirements() {
 		return checkRequirements(ctx, p)
 	}
+	s.Shortcuts = p.Request.Shortcuts && p.Request.AnyClients == ""
 	r, err := p.decideAndDescribe(ctx, s, extent)
 	if plain := p.plainAfter(err); plain != nil {
 		return plain.check(ctx, s, verdict.WorstHarm)

@@ -100,6 +100,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 func (a *app) planCheck(cmd *cobra.Command, o *checkOptions, name string, work checkWork) (*verify.Plan, error) {
 	o.Quick = work.quick
 	o.Selected = work.selected
+	o.Shortcuts = len(a.failOn) == 0 && !o.stats // those judge the caveats, or show every rule's count
 	o.seeksCounterexample = true
 	if o.stats && !o.quiet {
 		o.CacheStats = a.env.Err
@@ -116,6 +117,9 @@ func (a *app) check(ctx context.Context, o *checkOptions, p *verify.Plan, work c
 	if obstacle := p.ProofObstacle(); obstacle != "" && !o.quiet {
 		a.warn("proofs do not support " + obstacle + "; the result cannot be SAFE")
 	}
+	a.progress.offerSmaller(func() string { return smallerCommand(p) })
+	defer a.progress.offerSmaller(nil)
+
 	switch {
 	case a.env.Backend != nil && !p.Request.HasRequirements():
 		return a.env.Backend.Check(ctx, p)
@@ -123,6 +127,15 @@ func (a *app) check(ctx context.Context, o *checkOptions, p *verify.Plan, work c
 		return p.Search(ctx)
 	}
 	return p.Check(ctx)
+}
+
+// smallerCommand returns the command line of a check that is smaller than p, or "".
+func smallerCommand(p *verify.Plan) string {
+	arguments := p.Smaller()
+	if arguments == "" {
+		return ""
+	}
+	return out.CheckCommand(p.Report(), arguments)
 }
 
 // printVerdict writes what needs no advice: the first part of a text result, or the

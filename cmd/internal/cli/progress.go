@@ -28,6 +28,9 @@ type progress struct {
 	announced   bool     // a line has named a violation
 	hinted      bool     // a line has shown [verify.Progress.Hint]
 	known       []string // the lines of [verify.Progress.Known] that were printed
+	// smaller gives the command of a smaller check, or "". It is set only while a check seeks its
+	// verdict, and has not named that command.
+	smaller func() string
 }
 
 const (
@@ -63,6 +66,7 @@ func (p *progress) show(s verify.Progress) {
 	p.last, p.announced = t, p.announced || violation
 	if t.Sub(p.start) >= plainPause {
 		p.showKnown(s.Known)
+		p.showQuicker()
 	}
 	p.showHint(s.Hint)
 	line := progressLine(s, t.Sub(p.start))
@@ -84,6 +88,31 @@ func (p *progress) showHint(hint string) {
 	}
 	_, _ = fmt.Fprintln(p.w, hint)
 	p.hinted = true
+}
+
+// offerSmaller makes a long search name the command that smaller returns. nil withdraws the offer.
+func (p *progress) offerSmaller(smaller func() string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.smaller = smaller
+}
+
+// showQuicker says once how to get an answer sooner.
+func (p *progress) showQuicker() {
+	if p.smaller == nil {
+		return
+	}
+	command := p.smaller()
+	p.smaller = nil
+
+	if p.drawn {
+		_, _ = io.WriteString(p.w, eraseLine)
+		p.drawn = false
+	}
+	_, _ = fmt.Fprintln(p.w, "Ctrl-C stops, and prints what is decided.")
+	if command != "" {
+		_, _ = fmt.Fprintf(p.w, "This is quicker, but checks less:\n  %s\n", out.Harmless(command))
+	}
 }
 
 // showKnown prints what a long analysis has decided, each line once.

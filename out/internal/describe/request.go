@@ -223,6 +223,9 @@ func coverageFacts(r *report.Report, full bool) Facts {
 		return facts.With("Not (yet) exercised:", coverNames(res, false))
 	}
 	facts = facts.With("Never reached", coverNames(res, false))
+	if res.WithoutStalls { // a later level may take any rule
+		return facts
+	}
 	done := map[string]bool{} // by name, which several rules may share
 	for _, c := range res.Rules {
 		done[c.Name] = done[c.Name] || c.Taken > 0

@@ -180,6 +180,9 @@ func (v Version) resultOf(r *report.Report) *Document {
 		j.Covers = append(j.Covers, q)
 	}
 	for _, c := range res.Rules {
+		if res.WithoutStalls && c.Taken == 0 { // a later level may take it
+			continue
+		}
 		j.Rules = append(j.Rules, jsonRule{c.Name, Int(c.Enabled), Int(c.Taken)})
 	}
 	j.Origin = string(r.Origin)

@@ -60,6 +60,19 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	return untested
 }
 
+// ExercisesAll reports whether the first levels of a search have done everything whose absence a
+// SAFE would warn of: reached every cover, fired every fault that applies, and accepted a write.
+// Later levels could then remove no warning. A fault that is declared not to apply keeps its note.
+func ExercisesAll(config *subject.Config, soFar *checker.Result) bool {
+	c := check{config}
+	isMissed := func(cover checker.CoverResult) bool { return !cover.Reached }
+	isUntested := func(kind string) bool {
+		return !probe.Of(c.Model, soFar).Fired(kind) && !c.Entry.Exempt(kind, c.Settings.Params)
+	}
+	faultsFired := c.challenged(soFar) && !slices.ContainsFunc(c.faultKinds(), isUntested)
+	return faultsFired && !slices.ContainsFunc(soFar.Covers, isMissed) && !c.acceptsNoWrite(soFar)
+}
+
 // qualifyImmunity marks an unproved result if its faults cannot affect the lock, which is true of any
 // number of clients.
 func (c check) qualifyImmunity(r *report.Report) {

@@ -90,4 +90,7 @@ type Settings struct {
 	Awaited  []string        // properties that even a quick search must decide
 	Until    []string        // stop once all of these properties are violated
 	Cluster  checker.Cluster // nil for a search on this machine
+
+	// Shortcuts is [request.Request.Shortcuts], for the check's own search.
+	Shortcuts bool
 }

@@ -63,6 +63,7 @@ func adviceSteps() []step {
 func (c *Check) inquire(ctx context.Context, own *checker.Result, s Settings, steps []step) (report.Evidence, error) {
 	// These belong to the check's own search.
 	s.Strict = false
+	s.Shortcuts = false
 	s.RunDir, s.Resume = "", false
 	s.Cluster = nil
 	s.AllShortest, s.Next = false, 0
