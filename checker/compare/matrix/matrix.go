@@ -425,6 +425,7 @@ func (t *Table) check(target *column, params map[string]string) suite.Check {
 	c := suite.Check{Request: t.req.Request}
 	c.Request.Params, c.Request.ConfigFiles, c.Request.Fencing = params, nil, false
 	c.Request.GuardByFencing = target.addsFencing
+	c.Request.Shortcuts = false // the table takes them, so that a gate can use the cached results of its checks
 	c.Request.Sources, c.Request.Unsettled = target.resolved.Sources, target.resolved.Unsettled
 	c.Request.MustKeepData = t.req.Expect == report.NoDataLoss
 	c.Caveats = slices.Concat(verify.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)

@@ -27,7 +27,7 @@ var cutRequests = flag.Int("cuts", 0, "the number of requests that TestCutSearch
 // The ways in which a request is put to lockcheck.
 var cutForms = []string{"check", "explain", "threshold", "expect-safe", "expect-no-data-loss", "baseline", "update-baseline", "suite", "suite-baseline"}
 
-// A cutCase is a request in one of the cutForms. A baseline is stored without its last flag.
+// A cutCase is a request in one of the cutForms, or as a "table" that is no gate. A baseline is stored without its last flag.
 type cutCase struct {
 	form string
 	draw
@@ -73,6 +73,8 @@ func TestCutSearches(t *testing.T) {
 			newCutCase("update-baseline", "ttl-fencing --faults clock-jump --clients any"),
 			newCutCase("expect-safe", "ttl --pause 1s --clients any"),
 			newCutCase("baseline", "ttl --faults duplicate --fencing true --ttl 10s"),
+			newCutCase("check", lateModel+" --property no-stale-write --loss-at 100"), // it tries a search without stalls
+			newCutCase("table", twoFaults+" --faults all --timing bounded"),           // its cell tries single faults
 		)
 	}
 	if effort.Includes(t, effort.Exhaustive) {
@@ -82,6 +84,7 @@ func TestCutSearches(t *testing.T) {
 			newCutCase("suite", "zkqueue-fencing --watch parent --faults none --clients any"),
 			newCutCase("check", "ttl-fencing --faults duplicate --clients 20"),
 			newCutCase("check", "k8s --outage 1s --shutdown 60s"),
+			newCutCase("check", lateModel+" --property no-stale-write --loss-at 100 --bug true"),
 		)
 	}
 	for seed := range cmp.Or(*cutRequests, effort.Size(0, 0, 1, len(cutForms))) {
@@ -263,7 +266,7 @@ func (c cutCase) commandLine(t *testing.T, baseline string) []string {
 		return compare(c.draw, "--expect", strings.TrimPrefix(c.form, "expect-"))
 	case "update-baseline":
 		return compare(c.draw, "--baseline", baseline, "--update-baseline")
-	case "suite":
+	case "suite", "table":
 		return compare(c.draw)
 	case "baseline", "suite-baseline":
 		before := c.with(c.changed, "")
