@@ -45,7 +45,7 @@ var ttl = family{
 		return v.relied(q.Durations["ttl"], q.Drift)
 	},
 	says: []string{
-		"Tokens are only as durable as Redis: the counter goes backwards after a restart without persistence, a failover to a lagging replica, or an eviction. The guard then rejects the holder and may accept a stale write. To set up Redis, follow docs/guides/fence-with-redis.md.",
+		"Tokens are only as durable as Redis: the counter goes backwards after a restart without persistence, a failover to a lagging replica, or an eviction. The guard then rejects the holder and may accept a stale write. To set up Redis, follow docs/guides/adopt-fencing.md#fence-with-redis.",
 		"go-redis retries requests unless MaxRetries is -1, which Open sets: after a lost response, a retried SET NX finds its own value and reports the lock as taken.",
 	},
 }

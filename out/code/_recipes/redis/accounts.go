@@ -6,7 +6,7 @@
 //     restart or an allkeys eviction policy can, and then data can be lost. If
 //     one can happen, use instead: lockcheck code redis --part version-check
 //     Against a restart, persistence is enough. Turning it on wrongly empties
-//     Redis, so follow docs/guides/fence-with-redis.md.
+//     Redis, so follow docs/guides/adopt-fencing.md#fence-with-redis.
 //   - One call covers one row. Two calls are not atomic, as a transfer must be.
 //   - Every writer uses this lock and these two statements.
 //   - The lease is not renewed. A job that outlasts it may get ErrLockLost.

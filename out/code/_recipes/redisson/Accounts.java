@@ -5,7 +5,7 @@
 //   restart or an allkeys eviction policy can, and then data can be lost. If
 //   one can happen, use instead: lockcheck code redisson --part version-check
 //   Against a restart, persistence is enough. Turning it on wrongly empties
-//   Redis, so follow docs/guides/fence-with-redis.md.
+//   Redis, so follow docs/guides/adopt-fencing.md#fence-with-redis.
 // - The counter stays below 2^53, above which Redisson's script rounds it.
 // - The lock keeps its name, because each name has its own counter.
 // - The caller does not hold this lock: update releases every hold of it.

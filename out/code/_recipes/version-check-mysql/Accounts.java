@@ -15,7 +15,7 @@
 // - Stop the old workers first: the check cannot see their writes.
 // - Against a failover of MySQL, commits wait for a semi-synchronous replica.
 //   By default they stop waiting after 10s, so set it up as
-//   docs/reference/fixes.md in lockcheck's manual says.
+//   docs/catalogue/fixes.md in lockcheck's manual says.
 //
 // The schema needs MySQL 8.0.13 or later:
 //
