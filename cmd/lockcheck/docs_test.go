@@ -98,7 +98,7 @@ func TestDocsSpeedFigures(t *testing.T) {
 		{"verdict in %[1]v CPU", own, `\| .check ttl. \| (\S+)`},
 		{"five locks takes %[1]v.", own, `\n\| 2 \| \d+ \| (\S+)`},
 		{"Rumur takes %.0f to %.0f times", own, rumurRatio},
-		{"%.0f to %.0f times on public", public, rumurRatio},
+		{"%.0f to %.0f times on five public", public, rumurRatio},
 		{"Spin takes %.0f to %.0f times", own, `Spin, (?:processes|one process, \w+ first)` + ratios},
 		{"or %v to %v times with partial", own, `partial-order reduction` + ratios},
 	} {
