@@ -76,8 +76,8 @@ func (h *Hold) Run(found Overrun) *MissedTakeover {
 	if res == nil {
 		return nil
 	}
-	i := slices.IndexFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Name == found.evidence })
-	if i < 0 || res.Properties[i].Trace == nil {
+	evidence := propertyOf(res, found.evidence).Trace
+	if evidence == nil {
 		return nil
 	}
 
@@ -86,22 +86,28 @@ func (h *Hold) Run(found Overrun) *MissedTakeover {
 	if err != nil {
 		return nil
 	}
-	run := untilDeadline(res.Properties[i].Trace)
+	run := untilDeadline(evidence)
 	missed := *res
 	missed.Limit = nil // the violation is decided, whatever ended the search
 	missed.Covers = nil
 	missed.Properties = []checker.PropertyResult{{
 		Name: subject.FailsOver, Kind: "invariant", Decision: checker.Violated, Depth: len(run.Instances), Trace: run,
 	}}
-	for _, p := range res.Properties {
-		if p.Name == report.RunTimeError { // undecided if the budget has ended the search
-			missed.Properties = append(missed.Properties, p)
-		}
-	}
+	missed.Properties = append(missed.Properties, propertyOf(res, report.RunTimeError)) // undecided past the budget
 	if missed.Again(checker.NewRunJudge(shown.Properties, shown.TraceOptions()), shown.Settings.Delay) != nil {
 		return nil
 	}
 	return &MissedTakeover{Check: shown, Result: &missed}
+}
+
+// propertyOf returns what a result says about a property, which is undecided if it lacks that.
+func propertyOf(res *checker.Result, name string) checker.PropertyResult {
+	for _, p := range res.Properties {
+		if p.Name == name {
+			return p
+		}
+	}
+	return checker.PropertyResult{Name: name, Decision: checker.Undecided}
 }
 
 // untilDeadline returns the numbers and times of a late run's steps, up to the one that passes the deadline.

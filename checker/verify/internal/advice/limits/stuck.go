@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi/syntax"
 )
@@ -62,30 +63,16 @@ func searchStuck(ctx context.Context, c subject.Check, faults string) (*MissedTa
 	}
 
 	found := &MissedTakeover{Check: check, Result: res}
-	decision := found.property().Decision
-	if decision != checker.Undecided || res.Limit == nil {
+	decision := propertyOf(res, subject.FailsOver).Decision
+	if report.Reproducible(res) {
 		return found, decision, nil
 	}
-	switch res.Limit.Kind {
-	case checker.LimitTime, checker.LimitInterrupt, checker.LimitMemory, checker.LimitDisk:
-		return found, decision, res.Limit
-	}
-	return found, decision, nil
-}
-
-// property returns the decision on fails-over.
-func (m *MissedTakeover) property() checker.PropertyResult {
-	for _, p := range m.Result.Properties {
-		if p.Name == subject.FailsOver {
-			return p
-		}
-	}
-	return checker.PropertyResult{Decision: checker.Undecided}
+	return found, decision, res.Limit
 }
 
 // isPossibleInTime reports whether some times for the steps of an untimed run keep all delays.
 func isPossibleInTime(stuck *MissedTakeover) bool {
-	run, err := stuck.property().Trace.Replay(stuck.Check.Model, stuck.Check.Ranks)
+	run, err := propertyOf(stuck.Result, subject.FailsOver).Trace.Replay(stuck.Check.Model, stuck.Check.Ranks)
 	return err == nil && run.SpreadTimes(stuck.Check.Settings.Delay) != nil
 }
 
