@@ -66,7 +66,7 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		}
 
 		t := s.tryAsFix(ctx, set, change)
-		if s.restoresABug(ctx, t) {
+		if s.restoresABug(ctx, t) || s.exposesData(ctx, t) {
 			continue
 		}
 		if t.works() {
@@ -104,6 +104,38 @@ func (s *Search) restoresABug(ctx context.Context, t *trial) bool {
 	}
 	broken := s.defaultsWithoutFaults(ctx, t.check).Violated()
 	return broken != nil && slices.ContainsFunc(broken, s.defaultsWithoutFaults(ctx, s.check).Holds)
+}
+
+// exposesData reports whether a trial cures a lesser harm by replacing the user's guard, and then loses
+// data that this guard protects under the same faults.
+func (s *Search) exposesData(ctx context.Context, t *trial) bool {
+	guard := s.check.FlagOf("guard")
+	hasGuard := s.check.Settings.Params[guard] != "none"
+	replacesGuard := hasGuard && t.params[guard] != "" && t.params[guard] != s.check.Settings.Params[guard]
+	if !replacesGuard || words.LosesData(s.property) || t.check.Config == nil {
+		return false
+	}
+	losesData := s.dataProperties(ctx, t.check).Violated() != nil
+	return losesData && s.dataProperties(ctx, s.check).Violated() == nil
+}
+
+// dataProperties returns the result of a check for those default properties whose violation loses data.
+func (s *Search) dataProperties(ctx context.Context, check subject.Check) probe.Answer {
+	whole, err := check.With(subject.Change{Safety: true, Properties: []string{}})
+	if err != nil {
+		return probe.Undecided()
+	}
+	properties := slices.DeleteFunc(slices.Clone(whole.Properties), func(name string) bool { return !words.LosesData(name) })
+	if len(properties) == 0 {
+		return probe.Undecided()
+	}
+	ofData, err := check.With(subject.Change{Safety: true, Properties: properties})
+	if err != nil {
+		return probe.Undecided()
+	}
+	answer, err := probe.Decide(ctx, ofData, subject.Effort{States: s.reach.States, First: true, Sliced: true})
+	s.recordError(probe.Bug(err))
+	return answer
 }
 
 // defaultsWithoutFaults is [Search.withoutFaults] for the default properties, whichever a check selects.

@@ -109,6 +109,14 @@ func TestPersistenceIsTheFixForARedisRestart(t *testing.T) {
 	}
 }
 
+// Storage that checks the lock can reject a holder. Fencing would cure that, but loses data in a failover.
+func TestFixOfLesserHarmKeepsTheDataSafe(t *testing.T) {
+	for fault, want := range map[string]string{"failover": "none", "clock-jump": "--guard reject-lower"} {
+		r := advise(t, advicetest.Library("ttl"), "guard=in-store property=no-wrong-refusal faults="+fault)
+		advicetest.Equal(t, fault, fixOf(r), want)
+	}
+}
+
 func TestPersistenceIsOfferedForNothingElse(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	persists := func(r report.Remedy) bool { return r.Params["counter"] != "" }
