@@ -178,6 +178,8 @@ func TestDjangoCaches(t *testing.T) {
 		{"a.py", "from django.core import cache\ncache.caches['a'].lock(k, 30)", "absent"},
 		{"a.py", caches + "class A:\n    def __init__(self):\n        self.c = caches['a']\n    def f(self):\n        self.c.lock(k, 30)", "absent"},
 		{"a.py", caches + "caches['a'].client.lock(k, 30)", "absent"},
+		{"a.py", "from app.util import caches\ncaches['a'].lock(k, 30)", "absent"},
+		{"a.py", "from .util import caches\ncaches['a'].lock(k, 30)", "absent"},
 		{"a.py", caches + "caches['a'].lock(k, 2, 30)", "30"},
 
 		{"a.py", caches + "client = caches['a'].client.get_client()\nclient.lock(k, 30)", "30"},
