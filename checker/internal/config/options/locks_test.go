@@ -533,6 +533,10 @@ func TestLeaseThatTheLibraryIgnores(t *testing.T) {
 		one("redisson", "A.java#L3", "import org.redisson.api.*;\n"+ignoring+"l.lock(5, MINUTES);", warns+" | \n;"+none),
 		one("redisson", "A.java#L4", "import org.redisson.api.*;\n"+ignoring+"l.lock(5, MINUTES);", "--renewal off --ttl 5m | !ignores"),
 
+		// The argument's own flag is ignored too, so a SAFE must also hold for the default.
+		redisson(ignoring, warns+" | alternatives: default instead.").with("--leaseTime=10m"),
+		redisson(ignoring, warns+" | alternatives: --ttl 9s instead.").with("--leaseTime=10m").and("b.yml", "lockWatchdogTimeout: 9000"),
+
 		// The other forms use their lease, and so do the reactive clients.
 		redisson(fencedLock+"l.lockAndGetTokenAsync(10, MINUTES);", honoured),
 		redisson(fencedLock+"l.tryLockAndGetToken(1, 10, MINUTES);", honoured),

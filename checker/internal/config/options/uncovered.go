@@ -235,6 +235,8 @@ func (v *view) flagsOfLock(l lock) (flags map[string]string, known bool) {
 	lease, hasLease := v.leases[l.key]
 	isGiven := v.isGiven(*l.option)
 	switch {
+	case l.ignoresLease() && v.given[l.option.Name] != "": // that flag stands for the ignored argument
+		return v.flagsWithout(l.option)
 	case v.usesDefault(l):
 		own = slices.Concat(v.defaultSettings, v.settingsOfJob(l.Job))
 		own = slices.DeleteFunc(own, func(c candidate) bool { return v.isGiven(*c.option) })
@@ -266,6 +268,23 @@ func (v *view) flagsWith(lease *specs.Option, own []candidate) map[string]string
 		maps.Copy(flags, c.meaning().flags)
 	}
 	return flags
+}
+
+// flagsWithout returns the flags of a check in which the default takes the place of a lease that the
+// request gives, and whether they are known.
+func (v *view) flagsWithout(lease *specs.Option) (flags map[string]string, known bool) {
+	flags = v.Flags()
+	delete(flags, lease.Flag)
+	for flag := range v.notGiven(lease.Sets) {
+		delete(flags, flag)
+	}
+	for _, c := range v.defaultSettings {
+		if !c.isValid() {
+			return nil, false
+		}
+		maps.Copy(flags, c.meaning().flags)
+	}
+	return flags, true
 }
 
 // settingsOfJob returns the options that a job sets for itself.
