@@ -17,9 +17,9 @@ import (
 // although one fault alone loses the data within a few thousand zones. This file tries those first.
 //
 // That changes no decision. A run counts only if it replays in the cell's own model, with all its
-// faults and deadlines, so the long search could not have ruled it out. It must violate the most
-// severe property that is undecided, so that search could find nothing worse. What holds under one
-// fault counts for nothing, and without such a run the long search follows as usual.
+// faults and deadlines, so the long search could not have ruled it out. The cell must have only one
+// undecided harm, so that search could name no other; with two, its limit may hide either. What holds
+// under one fault counts for nothing, and without such a run the long search follows as usual.
 
 // takesShortcuts reports whether a cell may show another counterexample than its own search would.
 // A gate stores or judges that. A limit of the user's may be meant to leave the harm undecided.
@@ -28,10 +28,12 @@ func (r Request) takesShortcuts() bool {
 	return r.Shortcuts && !r.isGate() && !r.Strict && !isLimited
 }
 
-// searchSingleFaults queues a small search for a timed cell's undecided harms under each of its faults.
+// searchSingleFaults queues a small search for a timed cell's undecided harm under each of its faults.
 func (t *Table) searchSingleFaults(r *row, c *cell, searches *followUps) {
 	check, needed := t.harmCheck(r, c)
-	if !needed || !t.req.takesShortcuts() || r.GoModel || !words.LosesData(check.Request.Properties[0]) {
+	harms := check.Request.Properties
+	onlyLoss := len(harms) == 1 && words.LosesData(harms[0])
+	if !needed || !onlyLoss || r.GoModel || !t.req.takesShortcuts() {
 		return
 	}
 	whole, err := r.column.Plan(check.Request)
@@ -50,7 +52,7 @@ func (t *Table) searchSingleFaults(r *row, c *cell, searches *followUps) {
 			if len(results) < len(faults) {
 				return
 			}
-			if best := shortestLoss(whole, check.Request.Properties[0], results); best >= 0 {
+			if best := shortestLoss(whole, harms[0], results); best >= 0 {
 				c.addEvidence(results[best], report.FewerRuns)
 				c.Why = inheritedFrom(faults[best].String())
 			}

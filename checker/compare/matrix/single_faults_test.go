@@ -149,6 +149,17 @@ func TestGatesTryNoSingleFaults(t *testing.T) {
 	}
 }
 
+// The long search may end at the lesser of two harms, and the cell would then name another one.
+func TestTwoHarmsTryNoSingleFaults(t *testing.T) {
+	t.Chdir(t.TempDir())
+	target := columnOf(t, writeModel(t, "race", raceModel+`invariant "no-lost-update" !stale;`))
+	c := cellOf("all", resultOf(undecided(staleWrite), undecided(lostUpdate), violated(twoGrants)))
+	c.request.Request = verify.Request{Faults: "all", Timed: true}
+	if searches := queued(namedTable(withShortcuts()).searchSingleFaults, rowIn(target, c)); len(searches.record) > 0 {
+		t.Errorf("%d searches", len(searches.record))
+	}
+}
+
 func TestSingleFaultsChangeNoCell(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	taken := 0
