@@ -89,9 +89,26 @@ func TestSlowestRunLeavesTimeForAStepBack(t *testing.T) {
 		r := advicetest.Must(advicetest.Plan(target, "guard=fencing "+flags).Check(t.Context()))
 		advicetest.Equal(t, flags, r.Requirements[0].Verdict, want)
 
+		if want == "unsafe" {
+			advicetest.Equal(t, flags+": exceeds", r.Requirements[0].Availability.WorstWait().Exceeds, r.Requirements[0].Value)
+		}
+
 		// The run itself has no step back, so a note accounts for the difference.
-		explainsStep := slices.Contains(r.Notes, "a clock that steps back adds 2s to the wait in the model's slowest run")
+		explainsStep := strings.Contains(strings.Join(r.Notes, " "), "a clock that steps back adds")
 		advicetest.Equal(t, flags+": has the note", explainsStep, fmt.Sprint(want == "unsafe" && strings.Contains(flags, "clock-jump")))
+	}
+}
+
+// No row expires within the declared 10s. That is an error, unless the lock also misses the limit.
+func TestMissedLimitPrecedesAWrongDeclaration(t *testing.T) {
+	tooShort := []string{"takeover TTL + SKEW", "takeover 10s"}
+	late := slices.Concat(tooShort, advicetest.ExpirySetLater())
+	for name, edits := range map[string][]string{"late": late, "stuck": slices.Concat(late, advicetest.WaitersSteal())} {
+		r := advicetest.Must(checkTakeover(t.Context(), advicetest.Heartbeat(edits...), "40s"))
+		advicetest.Equal(t, name, r.Result.Verdict, "unsafe")
+	}
+	if _, err := checkTakeover(t.Context(), advicetest.Heartbeat(tooShort...), "40s"); err == nil {
+		t.Error("a lock that keeps the limit passes with a wrong declaration")
 	}
 }
 
