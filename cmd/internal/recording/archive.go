@@ -34,7 +34,7 @@ func (r *Recording) archived(t *verify.Target) (old *verify.Target, release stri
 // releasedEntry returns the recorded spec of a released library, or nil if t is
 // another protocol. The entry may since have been renamed or moved to another spec.
 func (r *Recording) releasedEntry(t *verify.Target, library fs.FS) *verify.Target {
-	if t.Entry.Name != r.Model && !slices.Contains(t.Entry.Aliases, r.Model) {
+	if !r.namesEntry(t.Entry) {
 		return nil
 	}
 	entry := &specs.Entry{Name: r.Model, Spec: r.file, Params: maps.Clone(t.Entry.Params)}

@@ -3,6 +3,7 @@ package recording
 import (
 	"io/fs"
 	"path/filepath"
+	"slices"
 
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
@@ -26,12 +27,17 @@ func (r *Recording) Loop() *verify.Target {
 // that the lock's results show, which is that of its `--! protocol` if it has one.
 func (r *Recording) IsAbout(t *verify.Target) bool {
 	if t.Entry != nil {
-		return t.Name == r.Model || t.Entry.Name == r.Model
+		return r.namesEntry(t.Entry)
 	}
 	if t.Err() == nil && t.Peek().Head.Protocol != nil {
 		return t.Peek().Head.Protocol.Name == r.Model
 	}
 	return filepath.Base(t.Name) == r.Model
+}
+
+// namesEntry reports whether r was recorded with an entry of the library, perhaps under an earlier name.
+func (r *Recording) namesEntry(entry *specs.Entry) bool {
+	return entry.Name == r.Model || slices.Contains(entry.Aliases, r.Model)
 }
 
 // loopIn returns the recorded loop model of a library, or nil.

@@ -46,17 +46,19 @@ func TestGenericTakeoverIsAboutItsLock(t *testing.T) {
 }
 
 func TestOwnTakeoverReplaysOnlyOnItsModel(t *testing.T) {
-	const expiry = "[TTL - SKEW, TTL + SKEW]"
-	slow := verify.FromText("mine.murphi", strings.Replace(specs.HeartbeatStarter, expiry, "[TTL - SKEW, 1m]", 1))
-	text := missedTakeover(t, slow, verify.Request{MaxFailover: "40s"})
+	repaired := strings.NewReplacer(
+		"--! duration SKEW", "--! duration WORK 1s \"time for the job\" role work\n--! duration SKEW",
+		"C3 delay [0, inf)", "C3 delay [0, WORK]").Replace(specs.HeartbeatStarter)
+	slow := verify.FromText("mine.murphi", strings.Replace(repaired, "[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, 1m]", 1))
+	text := missedTakeover(t, slow, verify.Request{MaxFailover: "40s", Timed: true, Faults: "none", Params: map[string]string{"job-time": "7s"}})
 
 	if got, _ := outcome(t, text, slow); got != "unsafe " {
 		t.Errorf("on its own model: %s", got)
 	}
-	if got, ok := outcome(t, text, verify.FromText("mine.murphi", specs.HeartbeatStarter)); ok {
+	if got, ok := outcome(t, text, verify.FromText("mine.murphi", repaired)); ok {
 		t.Errorf("on the repaired model: %s", got)
 	}
-	if got, ok := outcome(t, strings.ReplaceAll(text, "fails-over", "other"), slow); ok {
+	if got, ok := outcome(t, strings.ReplaceAll(text, "fails-over", "other"), slow); ok || strings.Contains(got, "all steps are possible") {
 		t.Errorf("with an unknown property: %s", got)
 	}
 }
