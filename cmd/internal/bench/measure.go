@@ -105,7 +105,8 @@ func (t task) run(ctx context.Context) (*measurement, error) {
 	}
 	c.Memory, c.Workers = t.Memory, t.Workers
 	c.Progress = func(s verify.Progress) {
-		if s.Phase == checker.PhaseSearch {
+		isMainSearch := s.Phase == checker.PhaseSearch && s.Task == ""
+		if isMainSearch {
 			m.Stored = s.Stored
 		}
 	}
