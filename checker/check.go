@@ -120,7 +120,7 @@ func (c *pipeline) stopIfEnough(s *bfs.Result, depth int) bool {
 	}
 	stopped := *s
 	stopped.Limit = &bfs.Limit{Kind: LimitBudget, Value: strconv.FormatInt(s.States, 10), Depth: depth - 1}
-	if !c.opt.Enough(c.resultOf(&stopped, &stopped), spareMemory(c.opt.Memory, s)) {
+	if !c.opt.Enough(c.resultOf(&stopped, &stopped), c.sys, spareMemory(c.opt.Memory, s)) {
 		return false
 	}
 	s.Limit = stopped.Limit

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker/internal/search/liveness"
 	"lockcheck/checker/internal/search/store"
+	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
 
@@ -80,7 +81,8 @@ type Options struct {
 	// Enough, if set, is asked before each level of a local, untimed search that has found no
 	// violation. It gets the result that the search has if it ends there, with a [LimitBudget], and
 	// returns true to end it. It may use spare bytes for a search of its own; 0 means no limit.
-	Enough func(soFar *Result, spare int64) bool
+	// searched is the system that the search runs on by then, which may be a slice.
+	Enough func(soFar *Result, searched model.System, spare int64) bool
 
 	// NoTraces leaves out the counterexamples, which can cost more than a small search.
 	NoTraces bool

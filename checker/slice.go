@@ -97,14 +97,14 @@ func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.Syst
 	opt.Cache = nil
 	opt.Memory = spareMemory(opt.Memory, main)
 	if opt.Enough != nil {
-		opt.Enough = func(soFar *Result, spare int64) bool {
+		opt.Enough = func(soFar *Result, searched model.System, spare int64) bool {
 			soFar.Sliced = true
 			for i, depth := range main.Found.Reached { // the slice no longer looks for those
 				if depth != property.Never {
 					soFar.Covers[i].Reached, soFar.Covers[i].Depth = true, depth
 				}
 			}
-			return !main.Found.Any() && s.opt.Enough(soFar, spare)
+			return !main.Found.Any() && s.opt.Enough(soFar, searched, spare)
 		}
 	}
 	if opt.Progress != nil {

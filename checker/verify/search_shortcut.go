@@ -10,6 +10,8 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/subject/probe"
+	"lockcheck/model"
+	"lockcheck/model/vm"
 )
 
 // A large search that is only about lost data waits once between two levels, while a search without
@@ -18,6 +20,8 @@ import (
 //   - The search without stalls reaches the image of every reachable state, and fails wherever the
 //     model does; see ForgetStalls in package vm. So its SAFE shows that the invariants hold, and that
 //     no step fails. It is tried only if the exact search has nothing else to decide.
+//   - It is a slice, which cannot notice a broken order among the tokens that it drops. So it
+//     keeps all those that the exact search, which may be on a slice too, still has.
 //   - Any other outcome, such as a violation, a limit or a signal, is discarded. The exact search
 //     then goes on from where it waited, so its result is the one that it would have had anyway.
 //   - The search without stalls has steps that the model lacks, so it cannot show that a cover is
@@ -65,12 +69,15 @@ func (s search) runWithShortcut(ctx context.Context) (*checker.Result, error) {
 	)
 	threshold := shortcutSlices * s.options().SliceAfter
 	exact := s
-	exact.enough = func(soFar *checker.Result, spare int64) bool {
+	exact.enough = func(soFar *checker.Result, searched model.System, spare int64) bool {
 		if !tried && soFar.States > threshold && s.awaitsOnlyProof(soFar) {
 			tried = true
 			attempt := s
 			attempt.MaxStates = shortcutBudget(soFar.States, soFar.States-before)
 			attempt.Memory = spare
+			if program, isCompiled := searched.(*vm.Program); isCompiled {
+				attempt.keptTokens = program.RankedTokens()
+			}
 			proved, bug = attempt.finishWithoutStalls(ctx, soFar)
 		}
 		before = soFar.States
@@ -103,7 +110,7 @@ func (s search) awaitsOnlyProof(soFar *checker.Result) bool {
 // nothing. Its error is a bug in lockcheck.
 func (s search) finishWithoutStalls(ctx context.Context, soFar *checker.Result) (*checker.Result, error) {
 	// With few stalls to forget, a failed attempt would cost as much as the exact search.
-	s.enough = func(coarse *checker.Result, _ int64) bool {
+	s.enough = func(coarse *checker.Result, _ model.System, _ int64) bool {
 		return coarse.Depth <= soFar.Depth && shortcutGain*coarse.States > soFar.States
 	}
 	coarse, err := s.runWithoutStalls(ctx, s.plan.Properties)

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -121,6 +122,34 @@ func TestShortcutChangesOnlyCounts(t *testing.T) {
 				t.Errorf("it takes the shortcut: %t", took)
 			}
 		})
+	}
+}
+
+// The tokens change so late that the exact search finds no slice worth taking.
+func TestShortcutMissesNoBrokenTokens(t *testing.T) {
+	withTokens := func(rules string) *Target {
+		return smallLateModel(t,
+			"type\n", "  TOP: 3;\ntype\n  token: 0..TOP;  --! ordinal\n",
+			"var\n", "var\n  counter: token;\n  seen: token;\n",
+			"clear paused;", "clear paused; counter := 0; seen := 0;",
+			`rule "Work"`, `rule "Grant" step = STEPS & counter < TOP ==> begin counter := counter + 1; seen := counter; end;`+rules+`rule "Work"`)
+	}
+	req := lateRequest()
+	req.SliceAfter = 250 // gives the attempt a budget for the states with tokens
+
+	const reset = `rule "Reset" step = STEPS ==> begin counter := 0; end;`
+	for name, rules := range map[string]string{
+		"unread":                  reset,
+		"only compared with zero": reset + `rule "Use" seen != 0 ==> begin step := 0; end;`,
+	} {
+		_, err := must(withTokens(rules).Plan(req)).Check(t.Context())
+		if !errors.As(err, new(*BrokenTokensError)) {
+			t.Errorf("%s: got %v, want broken tokens", name, err)
+		}
+	}
+
+	if !checkBothWays(t, withTokens(""), req) {
+		t.Error("tokens that only rise prevent the shortcut")
 	}
 }
 
