@@ -166,7 +166,7 @@ func TestCancelEndsALevelThatHasSpilled(t *testing.T) {
 	const width, lastLevel = 120, 120 * 120
 	type wide struct {
 		Level, N int
-		Pad      [20]uint64
+		Pad      [40]uint64
 	}
 
 	m := gomodel.New("wide", wide{})
