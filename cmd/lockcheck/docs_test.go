@@ -113,7 +113,12 @@ func TestDocsSpeedFigures(t *testing.T) {
 		if figures == nil {
 			t.Fatalf("no row of performance.md matches %s", c.pattern)
 		}
-		if want := fmt.Sprintf(c.claim, slices.Min(figures), slices.Max(figures)); !strings.Contains(section, want) {
+		least, most := slices.Min(figures), slices.Max(figures)
+		want := fmt.Sprintf(c.claim, least, most)
+		if least == most {
+			want = strings.Replace(want, fmt.Sprint(least, " to "), "", 1)
+		}
+		if !strings.Contains(section, want) {
 			t.Errorf("README.md does not say %q, as performance.md does", want)
 		}
 	}
