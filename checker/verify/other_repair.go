@@ -30,7 +30,9 @@ func (p *Plan) commandOfOther(other *report.OtherRepair) string {
 	req := &usual.meaning.Typed
 	req.Faults = ""
 	req.Properties, req.Invariants = nil, nil
-	req.Timed, req.Fair, req.Prove = false, false, false
+	req.Timed = false
+	req.Fair = false
+	req.Prove = false
 	req.Deadlock = nil
 	request.DropSizedFaults(req)
 

@@ -33,7 +33,8 @@ func (t *Table) searchSingleFaults(r *row, c *cell, searches *followUps) {
 	check, needed := t.harmCheck(r, c)
 	harms := check.Request.Properties
 	onlyLoss := len(harms) == 1 && words.LosesData(harms[0])
-	if !needed || !onlyLoss || r.GoModel || !t.req.takesShortcuts() {
+	mayTakeShortcut := !r.GoModel && t.req.takesShortcuts()
+	if !needed || !onlyLoss || !mayTakeShortcut {
 		return
 	}
 	whole, err := r.column.Plan(check.Request)
