@@ -119,3 +119,15 @@ func magnitude(x int64) uint64 {
 	}
 	return uint64(x)
 }
+
+// nextValue returns the value after v in a loop, unless v is the last.
+func nextValue(v, to, by int64) (int64, bool) {
+	next, ok := addInt(v, by)
+	return next, ok && (by > 0 && next <= to || by < 0 && next >= to)
+}
+
+// operators maps arithmetic instructions to the operators of the language.
+var operators = [...]syntax.Op{
+	opAdd: syntax.Add, opSub: syntax.Sub, opMul: syntax.Mul, opDiv: syntax.Div, opMod: syntax.Mod,
+	opBitAnd: syntax.BitAnd, opBitOr: syntax.BitOr, opBitXor: syntax.BitXor, opShl: syntax.Shl, opShr: syntax.Shr,
+}

@@ -2,6 +2,8 @@ package vm
 
 import (
 	"fmt"
+	"slices"
+	"sort"
 	"strings"
 
 	"lockcheck/model/murphi"
@@ -215,6 +217,42 @@ type live struct {
 	typ int
 }
 
+// stretch is the code of one instance of a rule or property, or of all of
+// them: instructions [from, to), of which those from body on are the effect.
+// What fails in it goes on at next.
+type stretch struct {
+	from, body, to, next int
+	table                *table
+	first                uint32 // number of the (first) instance
+	counter              uint16 // register that counts on from first, or 0
+	quiet                bool   // failures do not count (see topBits)
+}
+
+// chooser is a rule that chooses ordinals: the machine tries its instances
+// one by one, each in a state with room made for what is chosen. The parameters
+// before the first that is chosen are constants: there is a chooser for each of
+// their values.
+type chooser struct {
+	table   *table
+	lead    int     // number of constant parameters
+	args    []int64 // of the first instance
+	first   uint32  // its number
+	entry   int
+	params  []uint16 // registers of the others
+	counter uint16
+	idle    bool // its guard is false whatever is chosen, as in most rules of another variant
+}
+
+// label is a place in the code that jumps may name before it is known. Until then
+// each of these jumps has in its t the place of the one before.
+type label struct {
+	pc   int // -1: not known yet
+	last int // of these jumps, or -1
+}
+
+// inRegisters is the slots of a reference to registers.
+const inRegisters = "-"
+
 // String lists the code, for tests and for the curious.
 func (b *bytecode) String() string {
 	var out strings.Builder
@@ -223,4 +261,30 @@ func (b *bytecode) String() string {
 			pc, in.op, in.a, in.b, in.c, in.t, in.w, in.shift, in.x, in.y)
 	}
 	return out.String()
+}
+
+// stretchAt returns the stretch of rule code in which pc lies.
+func (b *bytecode) stretchAt(pc int) *stretch {
+	i := sort.Search(len(b.stretches), func(i int) bool { return b.stretches[i].to > pc })
+	return &b.stretches[i]
+}
+
+// canFail reports whether instructions [from, to) include one that may fail.
+func (b *bytecode) canFail(from, to int) bool {
+	i, _ := b.trapAt(from)
+	return i < len(b.traps) && b.traps[i].pc < to
+}
+
+// trapOf returns the trap of the instruction at pc.
+func (b *bytecode) trapOf(pc int) trap {
+	if i, found := b.trapAt(pc); found {
+		return b.traps[i]
+	}
+	return trap{assert: -1}
+}
+
+// trapAt returns the number of the trap of the instruction at pc, or of the next
+// one behind it.
+func (b *bytecode) trapAt(pc int) (i int, found bool) {
+	return slices.BinarySearchFunc(b.traps, pc, func(t trap, pc int) int { return t.pc - pc })
 }

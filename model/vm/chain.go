@@ -1,7 +1,5 @@
 package vm
 
-import "math/bits"
-
 // A chain is code that does something for each instance of some rules or
 // properties, in order. It consists of blocks: the code of one instance, or of
 // all instances of a rule. Each ends with opBlock, which goes on to the next.
@@ -95,17 +93,6 @@ func (p *chainPlace) advance(ch *chain, s *[maxWords]uint64) bool {
 	return true
 }
 
-// nextBlock continues a chain. It returns the entry of the next block to run, or -1.
-func (m *Machine) nextBlock(b *bytecode, number chainNumber) int {
-	at, ch := &m.places[number], &b.chains[number]
-	if at.left == 0 && !at.advance(ch, &m.work) {
-		return -1
-	}
-	i := bits.TrailingZeros64(at.left) & 63
-	at.left &= at.left - 1
-	return int(ch.groups[at.group-1].entries[i])
-}
-
 // without returns what switches the blocks off of those rules or properties of
 // which out is true.
 func (ch *chain) without(out func(table int) bool) []uint64 {
@@ -116,33 +103,4 @@ func (ch *chain) without(out func(table int) bool) []uint64 {
 		}
 	}
 	return off
-}
-
-// open begins a chain: its blocks are those that follow.
-func (c *compiler) open(number chainNumber) {
-	c.number = number
-	c.chains[number].entry = c.emit(instr{op: opBlock, a: uint16(number)})
-	c.chains[number].groups = []group{}
-}
-
-// openBlock begins a block of a rule or property.
-func (c *compiler) openBlock(t *table) {
-	c.from = len(c.code)
-	c.barrier = c.from
-	c.block = &block{entry: c.from, instance: -1, table: t.index}
-}
-
-// closeBlock ends the block and adds it to the chain.
-func (c *compiler) closeBlock() {
-	c.block.to = c.emit(instr{op: opBlock, a: uint16(c.number)})
-	ch := &c.chains[c.number]
-	ch.blocks = append(ch.blocks, *c.block)
-}
-
-// part notes the code since from as a part of the condition of a block.
-func (c *compiler) part(from int, no *label) {
-	if c.next > 1 {
-		no = nil // it may read the register of an alias, so it cannot be traced alone
-	}
-	c.block.parts = append(c.block.parts, part{from: from, to: len(c.code), no: no})
 }

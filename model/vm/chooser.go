@@ -7,21 +7,6 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// chooser is a rule that chooses ordinals: the machine tries its instances
-// one by one, each in a state with room made for what is chosen. The parameters
-// before the first that is chosen are constants: there is a chooser for each of
-// their values.
-type chooser struct {
-	table   *table
-	lead    int     // number of constant parameters
-	args    []int64 // of the first instance
-	first   uint32  // its number
-	entry   int
-	params  []uint16 // registers of the others
-	counter uint16
-	idle    bool // its guard is false whatever is chosen, as in most rules of another variant
-}
-
 // choosing compiles the blocks of a rule that chooses and returns its choosers,
 // whose code comes later. number is that of the first.
 func (c *compiler) choosing(t *table, number int) (list []chooser) {

@@ -9,14 +9,6 @@ import (
 
 var _ model.Timed = (*Program)(nil)
 
-// clocks are those of one rule.
-type clocks struct {
-	table *table // numbers them; its parameters are the rule's without ordinals
-	// condition is where the values of its `while` begin among those of the
-	// properties, or -1.
-	condition int
-}
-
 // compileClocks numbers the clocks of all rules with a delay, and returns the
 // conditions behind `while` as properties, to be evaluated after those of the
 // model.

@@ -12,6 +12,30 @@
 // both report: states, enabled instances, failures and where they are. It does
 // not search, store or print.
 //
+// # Files
+//
+// The files form stages. A stage uses only those before it, while the files of one
+// stage may use each other.
+//
+//   - Package internal/bitslice computes on one bit of many states at once.
+//   - The layout says where each variable lies in a packed state: layout.go,
+//     placement.go, defined.go, merged.go.
+//   - The bytecode is the instructions and the tables beside them: bytecode.go,
+//     arithmetic.go, chain.go, table.go.
+//   - The analyses find what code reads, writes and can reach: values.go, flow.go,
+//     trace.go, glance.go, proven.go, influence.go, stalls_influence.go.
+//   - The compiler turns the tree into bytecode: cost.go, compiler.go, operand.go,
+//     place.go, expression.go, branch.go, loop.go, call.go, statement.go, rules.go,
+//     chooser.go, chain_code.go, stalls_code.go.
+//   - Its options and its result are [Options] and [Program]: compiled.go.
+//   - The vector runs one block on a batch of states: vector.go, vector_reference.go,
+//     vector_batch.go.
+//   - The machine runs a program, on one state or through a vector: machine.go, run.go,
+//     choose.go, failure.go, batch.go, each.go.
+//   - The last stage has [Load], [Compile], the methods of a program, and the programs
+//     that derive from another: program.go, system.go, clocks.go, renamings.go,
+//     decode.go, recovery.go, restrict.go, slice.go, stalls.go, stalls_open.go.
+//
 // # States
 //
 // A leaf is a simple variable, or a simple part of a record or array. A layout

@@ -4,37 +4,10 @@ import (
 	"math/bits"
 
 	"lockcheck/model"
+	"lockcheck/model/vm/internal/bitslice"
 )
 
 var _ model.Inspector = (*Machine)(nil)
-
-// outcomes holds what the vector found in a batch, as a linked list for each state.
-type outcomes struct {
-	first, last [batchStates]int32 // index in items plus 1, or 0
-	items       []outcome
-	successors  []uint64 // not canonical yet; those of rules precede all verdicts in items
-	unevaluated plane    // the states in which a property was set aside
-}
-
-type outcome struct {
-	by   *instr // an opFire or an opVerdict
-	next int32
-}
-
-func (o *outcomes) reset() { *o = outcomes{items: o.items[:0], successors: o.successors[:0]} }
-
-func (o *outcomes) add(by *instr, states []uint8) {
-	for _, i := range states {
-		o.items = append(o.items, outcome{by: by})
-		n := int32(len(o.items))
-		if o.last[i] == 0 {
-			o.first[i] = n
-		} else {
-			o.items[o.last[i]-1].next = n
-		}
-		o.last[i] = n
-	}
-}
 
 // InspectEach implements [model.Inspector].
 func (m *Machine) InspectEach(states []uint64, out *model.Successors, ev *model.Evaluation, done func(i int)) {
@@ -54,7 +27,7 @@ func (m *Machine) InspectEach(states []uint64, out *model.Successors, ev *model.
 		}
 		done(i)
 	}
-	b.unfinished = plane{}
+	b.unfinished = bitslice.Plane{}
 	clear(b.allAside)
 }
 
@@ -78,9 +51,9 @@ func (m *Machine) findOutcomes(states []uint64, ev *model.Evaluation) {
 	for g, off := range m.places[propertyChain].off {
 		for blocks := ch.groups[g].blocks &^ off; blocks != 0; blocks &= blocks - 1 {
 			if verdict := b.run(&ch.blocks[64*g+bits.TrailingZeros64(blocks)], all, nil); verdict != nil {
-				found.add(verdict, b.fired.list(&b.listed))
+				found.add(verdict, b.fired.List(&b.listed))
 			}
-			found.unevaluated = found.unevaluated.or(b.aside)
+			found.unevaluated = found.unevaluated.Or(b.aside)
 		}
 	}
 }
@@ -108,10 +81,10 @@ func (m *Machine) applyOutcomes(i uint8, out *model.Successors, ev *model.Evalua
 			out.Perms = append(out.Perms, m.perm...)
 		}
 	}
-	if b.unfinished.has(i) {
+	if b.unfinished.Has(i) {
 		m.finishState(i, out)
 	}
-	if found.unevaluated.has(i) {
+	if found.unevaluated.Has(i) {
 		m.Evaluate(b.state(i), ev)
 	}
 }

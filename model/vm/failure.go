@@ -1,9 +1,6 @@
 package vm
 
 import (
-	"slices"
-	"sort"
-
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
@@ -86,30 +83,4 @@ func (m *Machine) report(instance uint32, inGuard bool, t trap) {
 		Instance: instance, InGuard: inGuard, Failure: t.failure(),
 	})
 	m.coverings(instance)
-}
-
-// stretchAt returns the stretch of rule code in which pc lies.
-func (b *bytecode) stretchAt(pc int) *stretch {
-	i := sort.Search(len(b.stretches), func(i int) bool { return b.stretches[i].to > pc })
-	return &b.stretches[i]
-}
-
-// canFail reports whether instructions [from, to) include one that may fail.
-func (b *bytecode) canFail(from, to int) bool {
-	i, _ := b.trapAt(from)
-	return i < len(b.traps) && b.traps[i].pc < to
-}
-
-// trapOf returns the trap of the instruction at pc.
-func (b *bytecode) trapOf(pc int) trap {
-	if i, found := b.trapAt(pc); found {
-		return b.traps[i]
-	}
-	return trap{assert: -1}
-}
-
-// trapAt returns the number of the trap of the instruction at pc, or of the next
-// one behind it.
-func (b *bytecode) trapAt(pc int) (i int, found bool) {
-	return slices.BinarySearchFunc(b.traps, pc, func(t trap, pc int) int { return t.pc - pc })
 }

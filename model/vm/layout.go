@@ -24,6 +24,8 @@ const (
 	maxLeaves = 1 << 16
 )
 
+const wordMask = maxWords - 1
+
 // field says where a leaf lies in a packed state and how its value is coded:
 // value = code + bias, and code 0 is "undefined" if undef is set.
 type field struct {

@@ -86,12 +86,6 @@ func (c *compiler) knownBounds(q *syntax.Quantifier) (from, to, by int64, ok boo
 	return from, to, by, ok1 && ok2 && ok3
 }
 
-// nextValue returns the value after v in a loop, unless v is the last.
-func nextValue(v, to, by int64) (int64, bool) {
-	next, ok := addInt(v, by)
-	return next, ok && (by > 0 && next <= to || by < 0 && next >= to)
-}
-
 // loopBounds evaluates the bounds of a loop into registers, checks the step,
 // and returns bounds of the loop variable.
 func (c *compiler) loopBounds(q *syntax.Quantifier, at syntax.Node, v, to, by uint16) (lo, hi int64) {

@@ -27,9 +27,6 @@ type place struct {
 	slots string
 }
 
-// inRegisters is the slots of a reference to registers.
-const inRegisters = "-"
-
 // place compiles a designator, or a record or array that is computed: it
 // evaluates the indices that are not known and returns where the value is.
 func (c *compiler) place(e syntax.Expr) place {

@@ -1,9 +1,6 @@
 package vm
 
-import (
-	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/syntax"
-)
+import "lockcheck/model/murphi"
 
 // frame is a call in progress.
 type callFrame struct {
@@ -231,10 +228,4 @@ func (m *Machine) run(b *bytecode, pc, base int) {
 		}
 		r = m.stack[base:]
 	}
-}
-
-// operators maps arithmetic instructions to the operators of the language.
-var operators = [...]syntax.Op{
-	opAdd: syntax.Add, opSub: syntax.Sub, opMul: syntax.Mul, opDiv: syntax.Div, opMod: syntax.Mod,
-	opBitAnd: syntax.BitAnd, opBitOr: syntax.BitOr, opBitXor: syntax.BitXor, opShl: syntax.Shl, opShr: syntax.Shr,
 }

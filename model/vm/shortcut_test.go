@@ -10,6 +10,7 @@ import (
 	"lockcheck/model"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
+	"lockcheck/model/vm/internal/bitslice"
 )
 
 // withoutShortCuts makes a machine run every block of every chain.
@@ -183,7 +184,7 @@ invariant "y" `+tt.invariant+";\n", Options{})
 }
 
 func TestBatchesShrinkWithManyInstances(t *testing.T) {
-	for instances, want := range map[string]int{"3": batchStates, "100000": 1} {
+	for instances, want := range map[string]int{"3": bitslice.States, "100000": 1} {
 		p := load(t, "var x: boolean; startstate x := true end; ruleset i: 1.."+instances+" do rule begin x := !x end end;", Options{})
 		if got := newMachine(p).BatchSize(); got != want {
 			t.Errorf("%s instances: batches of %d, want %d", instances, got, want)

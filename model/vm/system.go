@@ -7,14 +7,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// Words implements [model.System].
-func (p *Program) Words() int { return p.main.layout.words }
-
 // Asserts implements [model.System].
 func (p *Program) Asserts() int { return len(p.Tree.Asserts) }
-
-// CoverStmts implements [model.System].
-func (p *Program) CoverStmts() int { return len(p.Tree.CoverStmts) }
 
 // NewMachine implements [model.System].
 func (p *Program) NewMachine() model.Machine { return newMachine(p) }

@@ -3,6 +3,8 @@ package vm
 import (
 	"slices"
 	"testing"
+
+	"lockcheck/model/vm/internal/bitslice"
 )
 
 // messageModel has start states with every mix of defined and undefined fields.
@@ -40,7 +42,7 @@ func TestVectorRunsRecordsAndLoops(t *testing.T) {
 
 			b := newBatch(p)
 			b.run(&p.main.chains[ruleChain].blocks[0], b.load(starts.States), nil)
-			if !b.aside.empty() {
+			if !b.aside.Empty() {
 				t.Error("states are set aside")
 			}
 		})
@@ -72,12 +74,12 @@ func TestMoveBetweenLeavesKeepsTheValue(t *testing.T) {
 		{name: "erased", from: from, to: field{mask: 3, bias: 1, erased: true}, code: 1, want: 2},
 	} {
 		code := &bytecode{layout: &layout{leaves: make([]leaf, 2), fields: []field{tt.to, tt.from}}}
-		v, state := vector{code: code, work: make([][64]plane, 1), written: make([]uint64, 1)}, firstStates(1)
-		(&column{tt.code<<2 | 2}).transpose(&v.work[0])
+		v, state := vector{code: code, work: make([][64]bitslice.Plane, 1), written: make([]uint64, 1)}, bitslice.FirstStates(1)
+		(&bitslice.Column{tt.code<<2 | 2}).Transpose(&v.work[0])
 		v.move(0, 1, state)
 
-		got := v.work[0][1].a<<1 | v.work[0][0].a
-		if aside := !v.aside.empty(); aside != tt.aside || !aside && got != tt.want {
+		got := v.work[0][1].Words()[0]<<1 | v.work[0][0].Words()[0]
+		if aside := !v.aside.Empty(); aside != tt.aside || !aside && got != tt.want {
 			t.Errorf("%s: got the code %d, set aside: %t", tt.name, got, aside)
 		}
 	}

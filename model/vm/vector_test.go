@@ -8,13 +8,14 @@ import (
 
 	"lockcheck/model"
 	"lockcheck/model/effort"
+	"lockcheck/model/vm/internal/bitslice"
 )
 
 func TestBatchesAgreeWithSingleStates(t *testing.T) {
 	for _, w := range workloads {
 		p, states := w.search(t, effort.Size(300, 300, 3000))
 		m := newMachine(p)
-		for some := range slices.Chunk(states, batchStates) {
+		for some := range slices.Chunk(states, bitslice.States) {
 			compareStream(t, w.name, m, some)
 		}
 	}
@@ -92,10 +93,10 @@ func TestVectorRunsTheLibrary(t *testing.T) {
 	for _, w := range []workload{workloads[0], workloads[3], {name: "zkqueue", file: "zkqueue.murphi", params: "clients=4"}} {
 		p, states := w.search(t, 3000)
 		b := newBatch(p)
-		for some := range slices.Chunk(states, batchStates) {
+		for some := range slices.Chunk(states, bitslice.States) {
 			all := b.load(slices.Concat(some...))
 			for _, bl := range p.main.chains[ruleChain].blocks {
-				if b.run(&bl, all, make([]bool, p.CoverStmts())); !b.aside.empty() {
+				if b.run(&bl, all, make([]bool, p.CoverStmts())); !b.aside.Empty() {
 					t.Fatalf("%s: %s sets states aside", w.name, p.Tree.Rules[bl.table].Title)
 				}
 			}
@@ -144,7 +145,7 @@ end;`)
 func TestAllQuietReadsEveryState(t *testing.T) {
 	m, states := startBatch(t, "invariant x != 255;")
 	quiet, bad := states[0], states[255]
-	for _, n := range []int{1, 63, 64, 65, batchStates - 1, batchStates, 2*batchStates + 100} {
+	for _, n := range []int{1, 63, 64, 65, bitslice.States - 1, bitslice.States, 2*bitslice.States + 100} {
 		batch := slices.Repeat(quiet, n)
 		if !m.AllQuiet(batch, &model.Evaluation{}) {
 			t.Fatalf("%d states without a violation are not quiet", n)
@@ -163,8 +164,8 @@ func TestAllQuietReadsEveryState(t *testing.T) {
 func TestBatchesExpandEveryState(t *testing.T) {
 	for name, effect := range map[string]string{"vector": "x := 1;", "set aside": "x := -(-x);"} {
 		m, states := startBatch(t, "rule x = 255 ==> begin "+effect+" end;")
-		for lane := range batchStates {
-			batch := slices.Repeat(states[:1], batchStates)
+		for lane := range bitslice.States {
+			batch := slices.Repeat(states[:1], bitslice.States)
 			batch[lane] = states[255]
 			if compareStream(t, fmt.Sprint(name, ", lane ", lane), m, batch) == 0 {
 				t.Errorf("%s: state %d has no successor", name, lane)
@@ -180,20 +181,20 @@ func TestVectorSetsUnusualOperandsAside(t *testing.T) {
 		operand int64 // of the second state; the first has 0
 	}{
 		{instr{op: opAddK, a: 2, b: 1, x: 1}, Undefined},
-		{instr{op: opAddK, a: 2, b: 1, x: -1}, smallUndefined + 1},
+		{instr{op: opAddK, a: 2, b: 1, x: -1}, bitslice.Undefined + 1},
 		{instr{op: opDiv, a: 2, b: 1, c: 2}, Undefined},
 		{instr{op: opStore, a: 1, x: 3}, 4},
 		{instr{op: opNext, a: 0, b: 1, c: 2}, 3},
 		{instr{op: opNext, a: 0, b: 2, c: 1}, 1},
 	} {
 		v := vector{
-			code: &bytecode{code: []instr{tt.in}}, regs: make([]number, 3),
-			work: make([][64]plane, 1), written: make([]uint64, 1),
+			code: &bytecode{code: []instr{tt.in}}, regs: make([]bitslice.Number, 3),
+			work: make([][64]bitslice.Plane, 1), written: make([]uint64, 1),
 		}
-		second := plane{a: 2}
-		v.regs[1].assign(v.constant(tt.operand), second)
-		v.regs[2].fill(2)
-		if v.run(&block{to: 1}, firstStates(2), nil); v.aside != second {
+		second := bitslice.FirstStates(2).AndNot(bitslice.FirstStates(1))
+		v.regs[1].Assign(v.constant(tt.operand), second)
+		v.regs[2].Fill(2)
+		if v.run(&block{to: 1}, bitslice.FirstStates(2), nil); v.aside != second {
 			t.Errorf("%v of %d sets aside %v, want %v", tt.in.op, tt.operand, v.aside, second)
 		}
 	}
@@ -212,7 +213,7 @@ rule begin ` + effect + "; end;"
 		p := load(t, text, Options{})
 		b, starts := newBatch(p), successorsOf(p)
 		p.NewMachine().Starts(starts)
-		if b.run(&p.main.chains[ruleChain].blocks[0], b.load(starts.States), nil); b.aside.empty() {
+		if b.run(&p.main.chains[ruleChain].blocks[0], b.load(starts.States), nil); b.aside.Empty() {
 			t.Errorf("%s: no state is set aside", effect)
 		}
 	}
@@ -242,8 +243,8 @@ func TestInspectionAndMovesOfEveryLane(t *testing.T) {
 ruleset c: client do rule x = 255 ==> begin y[c] := %s - 250; end; end;
 rule "Stutter" begin x := x; end;
 invariant %[1]s != 255;`, value))
-		for lane := range batchStates {
-			batch := slices.Repeat(states[:1], batchStates)
+		for lane := range bitslice.States {
+			batch := slices.Repeat(states[:1], bitslice.States)
 			batch[lane] = states[255]
 			out, ev := &model.Successors{WantPerms: true}, &model.Evaluation{}
 			m.InspectEach(slices.Concat(batch...), out, ev, func(i int) {
@@ -251,7 +252,7 @@ invariant %[1]s != 255;`, value))
 					t.Fatalf("%s, lane %d: state %d has the steps %v and the values %v", name, lane, i, out.Instances, ev.Values)
 				}
 			})
-			var moved, want [batchStates / 64]uint64
+			var moved, want [bitslice.States / 64]uint64
 			out = successorsOf(m.p)
 			out.WantPerms, out.Moved, want[lane/64] = false, &moved, 1<<(lane%64)
 			if m.ExpandStream(slices.Concat(batch...), out, false, func([]uint8) {}); moved != want {
@@ -268,8 +269,21 @@ func TestVectorRunsALargeRuleset(t *testing.T) {
 	b := m.batch()
 	all := b.load(slices.Concat(states...))
 	for _, bl := range m.p.main.chains[ruleChain].blocks {
-		if b.run(&bl, all, nil); !b.aside.empty() {
+		if b.run(&bl, all, nil); !b.aside.Empty() {
 			t.Fatal("states are set aside")
 		}
+	}
+}
+
+func TestEveryConstantHasItsValue(t *testing.T) {
+	var v vector
+	all := bitslice.FirstStates(bitslice.States)
+	for k := int64(bitslice.Undefined + 1); k < -bitslice.Undefined; k++ {
+		if got, where := v.constant(k).AnyValue(all); got != k || where != all {
+			t.Fatalf("the constant %d is %d in the states %x", k, got, where)
+		}
+	}
+	if v.constant(Undefined).Undefined(all) != all {
+		t.Error("the undefined constant has a value")
 	}
 }

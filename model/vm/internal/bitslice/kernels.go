@@ -1,35 +1,35 @@
-package vm
+package bitslice
 
 import "unsafe"
 
 // This file has the loops over planes in which a batch spends its time. A plane fits one AVX2
 // register, so each loop has a counterpart in kernels_amd64.s, with exactly the same results.
 
-// assignPlanes copies the bits of some states from src to dst, which are the same or do not overlap.
-func assignPlanes(dst, src []plane, states plane) {
+// AssignPlanes copies the bits of some states from src to dst, which are the same or do not overlap.
+func AssignPlanes(dst, src []Plane, states Plane) {
 	src = src[:len(dst)]
 	if useAVX2 {
 		assignAVX2(unsafe.SliceData(dst), unsafe.SliceData(src), len(dst), states)
 		return
 	}
 	for i := range dst {
-		dst[i].assign(src[i], states)
+		dst[i].Assign(src[i], states)
 	}
 }
 
-// allZero returns those states in which all the planes are 0.
-func allZero(planes []plane, states plane) plane {
+// AllZero returns those states in which all the planes are 0.
+func AllZero(planes []Plane, states Plane) Plane {
 	if useAVX2 {
 		return allZeroAVX2(unsafe.SliceData(planes), len(planes), states)
 	}
 	for i := range planes {
-		states = states.andNot(planes[i])
+		states = states.AndNot(planes[i])
 	}
 	return states
 }
 
-// widen sets n to an unsigned number of fewer bits, in all states.
-func (n *number) widen(planes []plane) {
+// Widen sets n to an unsigned number of fewer bits, in all states.
+func (n *Number) Widen(planes []Plane) {
 	high := n[len(planes):] // also checks the length for the assembly
 	if useAVX2 {
 		widenAVX2(n, unsafe.SliceData(planes), len(planes))
@@ -39,66 +39,66 @@ func (n *number) widen(planes []plane) {
 	clear(high)
 }
 
-func (n *number) equal(m *number, states plane) plane {
+func (n *Number) Equal(m *Number, states Plane) Plane {
 	if useAVX2 {
 		return equalAVX2(n, m, states)
 	}
 	for i := range n {
-		states = states.andNot(n[i].xor(m[i]))
+		states = states.AndNot(n[i].Xor(m[i]))
 	}
 	return states
 }
 
-func (n *number) less(m *number, states plane) plane {
+func (n *Number) Less(m *Number, states Plane) Plane {
 	if useAVX2 {
 		return lessAVX2(n, m, states)
 	}
-	var less plane // the highest bit that differs decides
-	for i := range signBit {
-		less = less.xor(less.xor(m[i]).and(n[i].xor(m[i])))
+	var less Plane // the highest bit that differs decides
+	for i := range SignBit {
+		less = less.Xor(less.Xor(m[i]).And(n[i].Xor(m[i])))
 	}
-	return less.xor(less.xor(n[signBit]).and(n[signBit].xor(m[signBit]))).and(states)
+	return less.Xor(less.Xor(n[SignBit]).And(n[SignBit].Xor(m[SignBit]))).And(states)
 }
 
-// add sets n to x + y, and returns the states in which an operand or the sum is not
+// Add sets n to x + y, and returns the states in which an operand or the sum is not
 // small. n may be an operand.
-func (n *number) add(x, y *number, states plane) (overflow plane) {
+func (n *Number) Add(x, y *Number, states Plane) (overflow Plane) {
 	if useAVX2 {
 		return addAVX2(n, x, y, states)
 	}
-	overflow = x.undefined(states).or(y.undefined(states))
-	var carry, carryIn plane
+	overflow = x.Undefined(states).Or(y.Undefined(states))
+	var carry, carryIn Plane
 	for i := range n {
-		differ := x[i].xor(y[i])
-		carryIn, carry = carry, x[i].and(y[i]).or(differ.and(carry))
-		n[i].assign(differ.xor(carryIn), states)
+		differ := x[i].Xor(y[i])
+		carryIn, carry = carry, x[i].And(y[i]).Or(differ.And(carry))
+		n[i].Assign(differ.Xor(carryIn), states)
 	}
-	return overflow.or(carry.xor(carryIn).and(states)).or(n.undefined(states))
+	return overflow.Or(carry.Xor(carryIn).And(states)).Or(n.Undefined(states))
 }
 
-// anyValue returns the value that n has in the first of a non-empty set of states, and
+// AnyValue returns the value that n has in the first of a non-empty set of states, and
 // those of the set that have it too.
-func (n *number) anyValue(states plane) (k int64, where plane) {
+func (n *Number) AnyValue(states Plane) (k int64, where Plane) {
 	word, bit := states.first()
 	if useAVX2 {
 		return valueAVX2(n, word, 63-bit, states)
 	}
 	for i := range n {
-		value := n[i].words()[word] >> (bit & 63) & 1
+		value := n[i].Words()[word] >> (bit & 63) & 1
 		k |= int64(value) << i
-		states = states.andNot(n[i].xor(uniform(value)))
+		states = states.AndNot(n[i].Xor(Uniform(value)))
 	}
 	return k << (64 - numberBits) >> (64 - numberBits), states
 }
 
-// transpose splits a column into planes, by swapping ever smaller blocks of bits.
-func (c *column) transpose(planes *[64]plane) {
+// Transpose splits a column into planes, by swapping ever smaller blocks of bits.
+func (c *Column) Transpose(planes *[64]Plane) {
 	if useAVX2 {
 		transposeAVX2(c, planes)
 		return
 	}
 	for i := range planes {
-		planes[i] = plane{c[i], c[64+i], c[128+i], c[192+i]}
+		planes[i] = Plane{c[i], c[64+i], c[128+i], c[192+i]}
 	}
 	for size, mask := uint(32), uint64(1<<32-1); size > 0; size, mask = size/2, mask^mask<<(size/2) {
 		swap := func(low, high uint64) (uint64, uint64) {
