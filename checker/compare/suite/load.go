@@ -69,6 +69,11 @@ func (l *loader) root(r *reader, root *yaml.Node) {
 	}) {
 		return
 	}
+	if schema := outputSchema(root); schema != nil && version == nil {
+		l.errs = l.errs[:before]
+		r.fail(schema, "this is not a suite, but a file that lockcheck wrote; %s", hintForOutput(schema.Value))
+		return
+	}
 	if checks == nil && len(l.errs) > before && (version == nil || version.Value != "1") {
 		l.errs = l.errs[:before] // they quote a file that may hold secrets
 		r.fail(root, "this is not a suite, which has the keys version: 1 and checks; --config FILE reads a product's settings")
@@ -129,4 +134,23 @@ func unreadable(file string, err error) *Error {
 		at.Line, at.Column, err = e.Line, 1, e.Err
 	}
 	return &Error{At: at, Text: "cannot be read: " + err.Error(), Beyond: true}
+}
+
+// outputSchema returns the value of the key that marks a mapping as one of lockcheck's JSON
+// outputs, or nil. Some of those have a list of checks too, whose every key would be an error.
+func outputSchema(root *yaml.Node) *yaml.Node {
+	for i := 0; i+1 < len(root.Content); i += 2 {
+		key, value := root.Content[i], root.Content[i+1]
+		if key.Value == "schema" && strings.HasPrefix(value.Value, "lockcheck/") {
+			return value
+		}
+	}
+	return nil
+}
+
+func hintForOutput(schema string) string {
+	if strings.HasPrefix(schema, "lockcheck/baseline/") {
+		return "give a baseline with --baseline FILE"
+	}
+	return "`lockcheck init` writes a suite"
 }
