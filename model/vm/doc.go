@@ -32,7 +32,7 @@
 //     vector_batch.go.
 //   - The machine runs a program, on one state or through a vector: machine.go, run.go,
 //     choose.go, failure.go, batch.go, each.go.
-//   - The last stage has [Load], [Compile], the methods of a program, and the programs
+//   - The last stage has [Load], [Compile], most methods of a program, and the programs
 //     that derive from another: program.go, system.go, clocks.go, renamings.go,
 //     decode.go, recovery.go, restrict.go, slice.go, stalls.go, stalls_open.go.
 //

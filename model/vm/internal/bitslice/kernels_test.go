@@ -67,30 +67,30 @@ func checkKernels(t *testing.T) {
 			return old.number()
 		}
 
-		expect("equal", x.Equal(&y, states) == where(func(i int) bool { return a[i] == b[i] }))
-		expect("less", x.Less(&y, states) == where(func(i int) bool { return a[i] < b[i] }))
-		expect("undefined", x.Undefined(states) == where(func(i int) bool { return a[i] == Undefined }))
-		expect("allZero", AllZero(x[:width], states) == where(func(i int) bool { return a[i]&low == 0 }))
+		expect("Equal", x.Equal(&y, states) == where(func(i int) bool { return a[i] == b[i] }))
+		expect("Less", x.Less(&y, states) == where(func(i int) bool { return a[i] < b[i] }))
+		expect("Undefined", x.Undefined(states) == where(func(i int) bool { return a[i] == Undefined }))
+		expect("AllZero", AllZero(x[:width], states) == where(func(i int) bool { return a[i]&low == 0 }))
 
 		k, same := x.AnyValue(states)
 		first := states.List(new([States]uint8))[0]
-		expect("anyValue", k == a[first] && same == where(func(i int) bool { return a[i] == k }))
+		expect("AnyValue", k == a[first] && same == where(func(i int) bool { return a[i] == k }))
 
 		n := c.number()
 		AssignPlanes(n[:width], x[:], states)
-		expect("assignPlanes", n == updated(c, func(i int) int64 { return a[i]&low | c[i]&^low }))
+		expect("AssignPlanes", n == updated(c, func(i int) int64 { return a[i]&low | c[i]&^low }))
 
 		n.Widen(x[:width])
-		expect("widen", slices.Equal(n[:width], x[:width]) && slices.Equal(n[width:], make([]Plane, numberBits-width)))
+		expect("Widen", slices.Equal(n[:width], x[:width]) && slices.Equal(n[width:], make([]Plane, numberBits-width)))
 
 		sum := func(i int) int64 { return a[i] + b[i] }
 		overflow := where(func(i int) bool { return min(a[i], b[i], sum(i), -sum(i)) <= Undefined })
 		n = c.number()
-		expect("add", n.Add(&x, &y, states) == overflow && n == updated(c, sum))
+		expect("Add", n.Add(&x, &y, states) == overflow && n == updated(c, sum))
 		n = x
-		expect("add to the first operand", n.Add(&n, &y, states) == overflow && n == updated(a, sum))
+		expect("Add to the first operand", n.Add(&n, &y, states) == overflow && n == updated(a, sum))
 		n = y
-		expect("add to the second operand", n.Add(&x, &n, states) == overflow && n == updated(b, sum))
+		expect("Add to the second operand", n.Add(&x, &n, states) == overflow && n == updated(b, sum))
 
 		var words Column
 		for i := range words {
@@ -99,7 +99,7 @@ func checkKernels(t *testing.T) {
 		var planes [64]Plane
 		words.Transpose(&planes)
 		for bit := range planes {
-			expect("transpose", planes[bit] == setOf(func(i int) bool { return words[i]>>bit&1 != 0 }))
+			expect("Transpose", planes[bit] == setOf(func(i int) bool { return words[i]>>bit&1 != 0 }))
 		}
 		expect("an operand", x == a.number() && y == b.number())
 	}
