@@ -141,7 +141,9 @@ func unreadable(file string, err error) *Error {
 func outputSchema(root *yaml.Node) *yaml.Node {
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key, value := root.Content[i], root.Content[i+1]
-		if key.Value == "schema" && strings.HasPrefix(value.Value, "lockcheck/") {
+		kind, isOurs := strings.CutPrefix(value.Value, "lockcheck/")
+		namesOutput := isOurs && !strings.HasPrefix(kind, "suite")
+		if key.Value == "schema" && namesOutput {
 			return value
 		}
 	}

@@ -131,8 +131,11 @@ func TestMistakes(t *testing.T) {
 			"s.yaml:1:12: this is not a suite, but a file that lockcheck wrote; give a baseline with --baseline FILE"},
 		{"comparison", `{"schema": "lockcheck/comparison/v1", "checks": [{"name": "a", "verdict": "safe"}]}`,
 			"s.yaml:1:12: this is not a suite, but a file that lockcheck wrote; `lockcheck init` writes a suite"},
-		{"suite with a schema", "schema: lockcheck/suite/v1\nversion: 1\nchecks: [{name: a, protocol: ttl}]",
+		{"suite with a schema", "schema: lockcheck/baseline/v1\nversion: 1\nchecks: [{name: a, protocol: ttl}]",
 			`s.yaml:1:1: a suite has no key "schema"; possible: version, include, defaults, checks, exclude, pins, pins-version`},
+		{"schema in place of the version", "schema: lockcheck/suite/v1\nchecks: [{name: a, protocol: ttl}]",
+			`s.yaml:1:1: a suite has no key "schema"; possible: version, include, defaults, checks, exclude, pins, pins-version
+s.yaml:1:1: the key version is missing; this lockcheck reads version: 1`},
 		{"other program's file", "password: secret",
 			"s.yaml:1:1: this is not a suite, which has the keys version: 1 and checks; --config FILE reads a product's settings"},
 		{"version", "version: 2", "s.yaml:1:10: version: this lockcheck reads version 1, not the number 2"},
