@@ -189,3 +189,23 @@ func TestSingleFaultsChangeNoCell(t *testing.T) {
 		t.Error("no cell shows a single fault")
 	}
 }
+
+func TestOnlyATimedCellWithSeveralFaultsTriesThemSingly(t *testing.T) {
+	t.Chdir(t.TempDir())
+	target := columnOf(t, writeModel(t, "race", raceModel))
+	for _, tt := range []struct {
+		request  verify.Request
+		searches int
+	}{
+		{verify.Request{Faults: "pause,delay", Timed: true}, 2},
+		{verify.Request{Faults: "pause,delay"}, 0},
+		{verify.Request{Faults: "pause", Timed: true}, 0},
+	} {
+		c := cellOf(tt.request.Faults, undecidedHarm())
+		c.request.Request = tt.request
+		searches := queued(namedTable(withShortcuts()).searchSingleFaults, rowIn(target, c))
+		if len(searches.record) != tt.searches {
+			t.Errorf("%s, timed: %t: %d searches, want %d", tt.request.Faults, tt.request.Timed, len(searches.record), tt.searches)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -78,6 +79,37 @@ func TestJobOfTheTableIsNotCalledUntested(t *testing.T) {
 		row := &report.MatrixRow{Workload: workload, Reading: &report.ReadingJob{Outcome: report.NotDecided}}
 		if got := forReadingJob(row); got != want {
 			t.Errorf("%s: got %q", workload, got)
+		}
+	}
+}
+
+func TestOtherRepairHasACommandOnlyIfTheCheckHasOne(t *testing.T) {
+	other := &report.OtherRepair{Kind: report.InStoreRepair, Title: "check the lock", Command: "ttl --guard in-store"}
+	for command, want := range map[string]bool{"ttl": true, "": false} {
+		r := overwritten(report.Exposure{Other: other}, "pause")
+		r.Command = command
+		facts := fmt.Sprint(otherRepairFacts(r))
+		if !strings.Contains(facts, "Other fix") || strings.Contains(facts, other.Command) != want {
+			t.Errorf("the check %q has the facts %s", command, facts)
+		}
+	}
+}
+
+func TestThresholdAdvisesAnotherLockOnlyAgainstLostData(t *testing.T) {
+	breaks := []report.FaultEffect{{Kind: "failover", Outcome: report.Breaks}}
+	for _, c := range []struct {
+		violated string
+		faults   []report.FaultEffect
+		want     bool
+	}{
+		{"no-stale-write", nil, true},
+		{"grant-exclusion", breaks, true},
+		{"grant-exclusion", nil, false},
+	} {
+		e := &report.Exposure{Faults: c.faults, Replacement: &report.Replacement{Title: "use etcd", Recipe: "etcd"}}
+		facts := fmt.Sprint(toleranceFix(&report.Tolerances{Unsafe: true, Violated: c.violated, Exposure: e}))
+		if strings.Contains(facts, "etcd") != c.want {
+			t.Errorf("%s with the faults %v: got %s", c.violated, c.faults, facts)
 		}
 	}
 }

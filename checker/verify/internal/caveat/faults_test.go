@@ -254,3 +254,15 @@ func TestClientThatKeepsGivingUpMayNotBeStarved(t *testing.T) {
 	}}.run(t)
 	table[string]{own, "", inLoop(1), map[string]string{"optional": ""}}.run(t)
 }
+
+func TestFirstLevelsMustExerciseAllThatASafeWouldWarnOf(t *testing.T) {
+	exercised := func(f fake) bool { return ExercisesAll(f.Config, f.res) }
+	table[bool]{faultTraits, "library faults=pause,crash cover", exercised, map[string]bool{
+		"":                               true,
+		"idle:Crash":                     false,
+		"idle:Crash exempt":              true,
+		"idle:Crash exempt faults=crash": false,
+		"misses:busy":                    false,
+		"idle:Apply":                     false,
+	}}.run(t)
+}

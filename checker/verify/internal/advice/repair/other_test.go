@@ -6,11 +6,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/advicetest"
-	"lockcheck/model/effort"
 )
 
 func TestOtherRepair(t *testing.T) {
-	effort.SkipBelow(t, effort.Extended)
 	const versionCheck = " --guard compare-version --workload rmw"
 	for _, c := range []struct{ lock, flags, want string }{
 		{"redis", "faults=failover", "redis" + versionCheck},
@@ -25,6 +23,7 @@ func TestOtherRepair(t *testing.T) {
 		{"redis", "workload=rmw faults=failover", ""},            // it is the fix
 		{"redis", "property=no-stale-write faults=failover", ""}, // it allows a stale write
 		{"redis", "property=grant-exclusion faults=failover", ""},
+		{"redis", "workload=rmw faults=pause", "redis" + versionCheck},
 		{"liquibase", "faults=reap", ""}, // its users cannot change the guard
 	} {
 		t.Run(c.lock+" "+c.flags, func(t *testing.T) {

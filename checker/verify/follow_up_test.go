@@ -1,0 +1,36 @@
+package verify_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/internal/advicetest"
+)
+
+func briefAdvice(t *testing.T, lock, flags string) *report.Exposure {
+	t.Helper()
+	p := advicetest.Plan(advicetest.Library(lock), flags)
+	p.Request.ShortAdvice = true
+	r := advicetest.Must(p.Check(t.Context()))
+	if err := p.Complete(t.Context(), r, verify.Details{Repairs: true, Brief: true}); err != nil {
+		t.Fatal(err)
+	}
+	return r.Exposure
+}
+
+func TestOnlyANamedCrashSuggestsMeasuringTheTakeover(t *testing.T) {
+	for faults, want := range map[string]string{"crash": "ttl-fencing", "pause": ""} {
+		if got := briefAdvice(t, "ttl-fencing", "faults="+faults).TakeoverCommand; got != want {
+			t.Errorf("%s: got %q, want %q", faults, got, want)
+		}
+	}
+}
+
+func TestCommandOfTheVersionCheckDropsTheToken(t *testing.T) {
+	command := briefAdvice(t, "redlock", "token=highest-counter guard=reject-lower faults=pause").Other.Command
+	if !strings.Contains(command, "--guard compare-version") || strings.Contains(command, "--token") {
+		t.Errorf("got %q", command)
+	}
+}
