@@ -43,3 +43,20 @@ func TestSliceAsksEnoughOnlyWithoutAViolation(t *testing.T) {
 		}
 	}
 }
+
+func TestSliceTellsEnoughOfCoversThatWereReachedBeforeIt(t *testing.T) {
+	p := sliceable(t, `invariant "holds" n != 5; cover "early" unread = 0; cover "never" n = 5;`)
+	var covers []CoverResult
+	_, err := Check(t.Context(), p, Options{SliceAfter: 1, Enough: func(soFar *Result, _ model.System, _ int64) bool {
+		if soFar.Sliced {
+			covers = soFar.Covers
+		}
+		return false
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(covers) != 2 || !covers[0].Reached || covers[1].Reached {
+		t.Errorf("got the covers %+v", covers)
+	}
+}

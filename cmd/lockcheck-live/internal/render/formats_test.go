@@ -203,3 +203,33 @@ func TestReapIsUntriedWithoutRedis(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestLongTTLIsNotedOnlyIfItMayExplainTheResult(t *testing.T) {
+	for _, c := range []struct {
+		name        string
+		recoverable explore.Status
+		interrupted bool
+		leases      float64
+		want        bool
+	}{
+		{"a blocked lock", explore.Violated, false, 2, true},
+		{"an undecided run", explore.Undecided, false, 2, true},
+		{"a TTL within the margin", explore.Violated, false, 1.5, false},
+		{"an interrupted run", explore.Undecided, true, 2, false},
+		{"a pass", explore.NotFound, false, 2, false},
+	} {
+		r := sample(explore.NotFound)
+		for i := range r.Findings {
+			if r.Findings[i].Property == explore.Recoverable {
+				r.Findings[i].Status = c.recoverable
+				r.Findings[i].Violation = sample(c.recoverable).Findings[0].Violation
+			}
+		}
+		r.Interrupted = c.interrupted
+		r.Traits.TTL = time.Duration(c.leases * float64(r.Options.Lease))
+		notes := strings.Join(r.notes(), "\n")
+		if strings.Contains(notes, "seems to have a TTL") != c.want {
+			t.Errorf("%s: got %q", c.name, notes)
+		}
+	}
+}
