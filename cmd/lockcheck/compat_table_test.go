@@ -64,7 +64,7 @@ var storedFiles = map[string][]storedCommands{
 		exits(0, table9+" --fencing",
 			"check my-zkqueue.murphi --fencing --recheck no --lost timer-keeps-node --faults partition=1 --property no-stale-write --quiet"),
 		exits(1, table9, "check my-redlock.murphi --quiet", "replay no-lock-v2.json"),
-		exits(0, "check redisson --ttl 30s --pause 15s"+json2).withKeysOf("safe-with-fix-v2.json"),
+		exits(0, "check redisson --ttl 30s --pause 15s"+asJSON).withKeysOf("safe-with-fix-v2.json"),
 	},
 
 	"0.10.0": {
@@ -135,10 +135,10 @@ var storedFiles = map[string][]storedCommands{
 		exits(1, suiteGate).after(replace("tasks.py", "timeout=30", "timeout=3")),
 		exits(1, suiteGate).after(replace("rate.py", `ex=1\)`, "ex=2)")),
 
-		exits(0, "threshold redis-py --config tasks.py"+json2).withKeysOf("threshold-v2.json"),
-		exits(0, "check redis-py --config tasks.py --pause 5s --job-time 1s"+json2).printing(`"kind": "code"`),
-		exits(3, "check node-redlock --config take.ts --max-failover 2m"+json2).printing(`"kind": "config"`, "retryDelay"),
-		exits(0, "explain ttl-fencing --faults none"+json2, smallMap+json2).printing(`"conditions"`),
+		exits(0, "threshold redis-py --config tasks.py"+asJSON).withKeysOf("threshold-v2.json"),
+		exits(0, "check redis-py --config tasks.py --pause 5s --job-time 1s"+asJSON).printing(`"kind": "code"`),
+		exits(3, "check node-redlock --config take.ts --max-failover 2m"+asJSON).printing(`"kind": "config"`, "retryDelay"),
+		exits(0, "explain ttl-fencing --faults none"+asJSON, smallMap+asJSON).printing(`"conditions"`),
 		exits(0, "compare ttl --faults none -o t.csv").writing("t.csv", "protocol,"),
 		exits(0, "compare ttl --faults none -o t.xml").writing("t.xml", "<testsuite"),
 		exits(0, smallMap+" -o m.svg").writing("m.svg", "<svg"),
@@ -153,7 +153,7 @@ var storedFiles = map[string][]storedCommands{
 		exits(1, "check my-ttl.murphi --fencing --quiet", takeover15+" --split true"),
 		replays("slow-takeover-v2.json"),
 		// These keys are names in the generic model, whose run the model's own has replaced.
-		exits(1, takeover16+" --split true"+json2).withKeysOf("slow-takeover-v2.json",
+		exits(1, takeover16+" --split true"+asJSON).withKeysOf("slow-takeover-v2.json",
 			".config.params.expires", ".config.timing.durations.wait", ".properties.trace.start.late", ".properties.trace.why.values.late"),
 		exits(0, "check my-ttl.murphi --fencing --quiet").after(replace("my-ttl.murphi", "--! off-by-default ", "${0}storage-restart,")),
 		exits(1, table16).after(replace("my-ttl.murphi", `!FENCED \| t >= highest`, "true")),
@@ -165,8 +165,8 @@ var storedFiles = map[string][]storedCommands{
 		exits(1, suiteGate).after(replace("tasks.py", "timeout=30", "timeout=3")),
 		exits(1, suiteGate).after(replace("wrapped.py", "ex=30", "ex=90")),
 		exits(2, "check redis-py --config tasks.py --max-failover 1m").after(replace("tasks.py", ", timeout=30", "")),
-		exits(3, "check node-redlock --config take.ts --max-failover 2m"+json2).printing("retryCount"),
-		exits(0, "check ttl --faults crash"+json2).printing(`"advice"`),
+		exits(3, "check node-redlock --config take.ts --max-failover 2m"+asJSON).printing("retryCount"),
+		exits(0, "check ttl --faults crash"+asJSON).printing(`"advice"`),
 	},
 
 	"0.17.0": {
@@ -174,11 +174,19 @@ var storedFiles = map[string][]storedCommands{
 		suitePasses("lockcheck.yaml --baseline suite-baseline.json"),
 		exits(0, "compare my-lock.murphi,zkqueue --fencing --faults pause,crash"+tableBaseline),
 	},
+
+	"0.18.0": {
+		replays("redlock-renew.json", "redlock-renew.itf.json", "late-takeover.json my-heartbeat.murphi"),
+		exits(0, table18+asJSON).withKeysOf("takeover-v2.json"),
+		exits(0, table18+" --baseline takeover-baseline.json",
+			"compare my-lock.murphi,zkqueue --expect no-data-loss --fencing --faults pause,crash"+tableBaseline),
+		suitePasses("gate/lockcheck.yaml --baseline gate/suite-baseline.json"),
+	},
 }
 
 // The commands that the table repeats. A number names the release whose samples they fit.
 const (
-	json2         = " --format json --json-version 2"
+	asJSON        = " --format json"
 	tableBaseline = " --baseline lockcheck-baseline.json"
 	suiteGate     = "compare suite.yaml --baseline suite-baseline.json"
 	fenced        = "check my-lock.murphi --fencing --faults pause --quiet"
@@ -199,4 +207,5 @@ const (
 	takeover15 = "check my-heartbeat.murphi --fencing --max-failover 40s --quiet"
 	table16    = "compare my-ttl.murphi,zkqueue --fencing --clients 2 --faults pause,storage-restart" + tableBaseline
 	takeover16 = "check my-heartbeat.murphi --fencing --max-failover 40s"
+	table18    = "compare redis etcd --ttl 40s --job-time 20s --pause 8s --max-failover 60s"
 )

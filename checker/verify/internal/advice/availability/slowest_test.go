@@ -176,13 +176,13 @@ func TestStoredModelsKeepTheirTakeoverVerdicts(t *testing.T) {
 		t.Fatal("no release has stored a model")
 	}
 
-	// The models of 0.15.0 and 0.17.0 have bugs that block their locks.
+	// The models of 0.15.0, 0.17.0 and 0.18.0 have bugs that block their locks.
 	for name, text := range models {
 		if !strings.Contains(text, "--! takeover") {
 			continue
 		}
 		want := checker.Safe
-		if strings.Contains(name, "0.15.0") || strings.Contains(name, "0.17.0") {
+		if strings.Contains(name, "0.15.0") || strings.Contains(name, "0.17.0") || strings.Contains(name, "0.18.0") {
 			want = checker.Unsafe
 		}
 		r := advicetest.Must(checkTakeover(t.Context(), advicetest.Text(text), "10m"))
