@@ -23,6 +23,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 	"lockcheck/out"
@@ -83,7 +84,7 @@ func faultlessRun[S any](ctx context.Context, m *gomodel.Model[S], options []ver
 		return ""
 	}
 
-	withoutFaults := func(req *verify.Request) {
+	withoutFaults := func(req *request.Request) {
 		req.Faults = "none"
 		if r.Faultless.Property != "no-deadlock" { // which is no property of the model
 			req.Properties = []string{r.Faultless.Property}

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/compare/matrix"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 )
@@ -23,8 +24,8 @@ type Lock struct {
 
 // Model returns the column of a Go model. The name is its heading, and identifies it in a baseline.
 func Model[S any](name string, m *gomodel.Model[S]) Lock {
-	check := func(ctx context.Context, req verify.Request) (*report.Report, error) {
-		return verify.CheckModel(ctx, m, func(r *verify.Request) { *r = req })
+	check := func(ctx context.Context, req request.Request) (*report.Report, error) {
+		return verify.CheckModel(ctx, m, func(r *request.Request) { *r = req })
 	}
 	return Lock{name, check}
 }

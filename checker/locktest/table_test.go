@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
@@ -67,7 +68,7 @@ func TestCompareMixesLanguages(t *testing.T) {
 	}
 	var texts []string
 	for _, workers := range []int64{1, 3} {
-		table, err := locktest.Compare(t.Context(), locks, verify.Faults("pause,clock-jump"), func(r *verify.Request) { r.Workers = workers })
+		table, err := locktest.Compare(t.Context(), locks, verify.Faults("pause,clock-jump"), func(r *request.Request) { r.Workers = workers })
 		noError(t, err)
 		var text strings.Builder
 		noError(t, out.MatrixText(&text, table.Matrix, out.TextOptions{}))

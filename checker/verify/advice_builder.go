@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/advice"
 	"lockcheck/checker/verify/internal/advice/exposure"
 	"lockcheck/checker/verify/internal/advice/limits"
@@ -144,7 +145,7 @@ func (p *Plan) suggestCommand(limit *report.FaultLimit) {
 	params := subject.Merged(p.Request.Params, nil)
 	params[limit.Fault] = cmp.Or(params[limit.Flag], limit.FirstUnsafe, limit.LastSafe)
 	delete(params, limit.Flag)
-	limit.Command = p.commandFor(Request{
+	limit.Command = p.commandFor(request.Request{
 		Variant:    p.Request.Variant,
 		Params:     params,
 		Properties: p.Request.Properties,

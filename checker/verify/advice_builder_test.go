@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/model/effort"
 )
 
@@ -26,7 +27,7 @@ rule "Resume" --! delay [0, MAX_PAUSE]
   paused ==> begin paused := false; end;
 rule "Expire" --! delay [TTL, inf)
   !done & !lost ==> begin lost := true; end;
-invariant !lost;`, Timed(), func(r *Request) { r.Quick = true })
+invariant !lost;`, Timed(), func(r *request.Request) { r.Quick = true })
 	var margins [2]report.Margin
 	for i := range margins {
 		r := must(p.Check(t.Context()))

@@ -46,7 +46,7 @@ func (p *Plan) Smaller() string {
 }
 
 // unlimited returns the user's request without its limits.
-func (p *Plan) unlimited() Request {
+func (p *Plan) unlimited() request.Request {
 	req := p.meaning.Typed
 	req.Limits = request.Limits{}
 	return req
@@ -60,7 +60,7 @@ func endedAtResourceLimit(res *checker.Result) bool {
 }
 
 // smallerCommand returns the arguments of the first valid check that is smaller than req, or "".
-func (p *Plan) smallerCommand(req Request) string {
+func (p *Plan) smallerCommand(req request.Request) string {
 	for _, smaller := range p.smallerRequests(req) {
 		if _, err := p.Target.planAgain(smaller, nil); err == nil {
 			return p.commandFor(smaller)
@@ -71,7 +71,7 @@ func (p *Plan) smallerCommand(req Request) string {
 
 // fewerClientsCommand returns the arguments of req with one client less, or "" if no race would be
 // left. It leaves a number above the default to [Plan.smallerRequests].
-func (p *Plan) fewerClientsCommand(req Request) string {
+func (p *Plan) fewerClientsCommand(req request.Request) string {
 	const fewestInRace = 2
 	clients, err := strconv.Atoi(p.Settings.Params["clients"])
 	if err != nil || clients <= fewestInRace || p.exceedsDefault("clients") {
@@ -86,7 +86,7 @@ func (p *Plan) fewerClientsCommand(req Request) string {
 }
 
 // proofCommand returns the arguments that prove req for any number of clients, or "" if no proof applies.
-func (p *Plan) proofCommand(req Request) string {
+func (p *Plan) proofCommand(req request.Request) string {
 	req.Params = subject.Merged(req.Params, nil)
 	delete(req.Params, "clients")
 	arguments := p.commandFor(req)
@@ -101,7 +101,7 @@ func (p *Plan) proofCommand(req Request) string {
 
 // smallerRequests returns ways to shrink a request: one less of each number that it raised, such as
 // --clients 3 for --clients 4, and lastly only its likeliest fault.
-func (p *Plan) smallerRequests(req Request) (all []Request) {
+func (p *Plan) smallerRequests(req request.Request) (all []request.Request) {
 	for _, param := range murphi.Params(p.Model) {
 		count, err := strconv.Atoi(req.Params[param.Flag])
 		if err != nil || !p.exceedsDefault(param.Flag) {

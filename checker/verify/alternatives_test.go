@@ -1,6 +1,10 @@
 package verify
 
-import "testing"
+import (
+	"testing"
+
+	"lockcheck/checker/request"
+)
 
 func TestIncompleteOffersFewerClientsWithAllFaults(t *testing.T) {
 	const model = header + `const CLIENTS: 3;  --! param clients 1..4 "number of clients"
@@ -18,7 +22,7 @@ end;
 		"2": {"", "test.murphi --clients 2 --faults pause"},
 		"4": {"", "test.murphi --clients 3"},
 	} {
-		got := check(t, model, func(r *Request) {
+		got := check(t, model, func(r *request.Request) {
 			r.MaxStates = 10
 			if clients != "" {
 				r.Params = map[string]string{"clients": clients}

@@ -31,7 +31,7 @@ func (p *Plan) Assumptions(ctx context.Context) map[string]string {
 
 // withAssumptions returns a variation of the plan's request with its [Plan.Assumptions], and without
 // the flags that it would have to use.
-func (p *Plan) withAssumptions(req Request) Request {
+func (p *Plan) withAssumptions(req request.Request) request.Request {
 	mayHaveGap := req.Timed || request.HasSizedFault(&req) || caveat.MayHaveRequestGap(p.config(), &req)
 	if !mayHaveGap { // planning costs more than a small check
 		return req

@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -48,9 +49,9 @@ func LockOf(t *Target) verdict.Lock {
 // no plan, so its further searches are only those of its own request.
 type goLock struct{}
 
-func (goLock) HasSeverity(string) bool      { return true }
-func (goLock) HasFault(string) bool         { return false }
-func (goLock) Plan(Request) verdict.Variant { return nil }
+func (goLock) HasSeverity(string) bool              { return true }
+func (goLock) HasFault(string) bool                 { return false }
+func (goLock) Plan(request.Request) verdict.Variant { return nil }
 
 // murphiLock implements [verdict.Lock].
 type murphiLock struct{ target *Target }
@@ -68,7 +69,7 @@ func (l murphiLock) HasFault(kind string) bool {
 	return slices.Contains(l.target.Peek().FaultKinds(), kind)
 }
 
-func (l murphiLock) Plan(req Request) verdict.Variant {
+func (l murphiLock) Plan(req request.Request) verdict.Variant {
 	p, err := l.target.Plan(req)
 	if err != nil {
 		return nil
@@ -79,7 +80,7 @@ func (l murphiLock) Plan(req Request) verdict.Variant {
 // planVariant implements [verdict.Variant].
 type planVariant struct{ plan *Plan }
 
-func (v planVariant) Request() Request             { return v.plan.Request }
+func (v planVariant) Request() request.Request     { return v.plan.Request }
 func (v planVariant) Faults() []murphi.FaultBudget { return v.plan.Settings.Faults }
 
 func (v planVariant) ForAllDurations() verdict.Variant {

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -35,12 +36,12 @@ func TestLockOfACell(t *testing.T) {
 	if !lock.HasSeverity("no-stale-write") || lock.HasSeverity("unranked") || !verify.LockOf(nil).HasSeverity("unranked") {
 		t.Error("a Murphi property needs an annotation to be ranked, and one in Go does not")
 	}
-	if !lock.HasFault("delay") || lock.HasFault("pause") || lock.Plan(verify.Request{Faults: "nonsense"}) != nil {
+	if !lock.HasFault("delay") || lock.HasFault("pause") || lock.Plan(request.Request{Faults: "nonsense"}) != nil {
 		t.Error("the model has only a delay")
 	}
 
-	withLease := func(ttl string) verify.Request {
-		return verify.Request{Faults: "delay", Timed: true, Params: map[string]string{"ttl": ttl}}
+	withLease := func(ttl string) request.Request {
+		return request.Request{Faults: "delay", Timed: true, Params: map[string]string{"ttl": ttl}}
 	}
 	for ttl, want := range map[string]bool{"5s": true, "6s": false} {
 		plan, err := target.Plan(withLease(ttl))
@@ -63,7 +64,7 @@ func TestOnlyACellWhoseTimersDoNotMatterHasAnUntimedVariant(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		req := verify.Request{Faults: "pause", Pause: "5s", Timed: true, Properties: []string{"no-stale-write"}}
+		req := request.Request{Faults: "pause", Pause: "5s", Timed: true, Properties: []string{"no-stale-write"}}
 		untimed := verify.LockOf(target).Plan(req).ForAllDurations()
 		if (untimed != nil) != want || want && untimed.Request().Timed {
 			t.Errorf("%s: got %+v", name, untimed)

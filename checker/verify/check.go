@@ -106,10 +106,10 @@ func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
 // storage takes the place of the run directory and belongs to this plan alone.
 func (p *Plan) CheckOn(ctx context.Context, c bfs.Cluster) (*report.Report, error) {
 	if p.Request.Timed {
-		return nil, &RequestError{Flag: "timing", Err: errors.New("a timed search cannot be distributed")}
+		return nil, &request.RequestError{Flag: "timing", Err: errors.New("a timed search cannot be distributed")}
 	}
 	if p.Request.Prove {
-		return nil, &RequestError{Flag: "prove", Err: errors.New("a proof cannot be distributed")}
+		return nil, &request.RequestError{Flag: "prove", Err: errors.New("a proof cannot be distributed")}
 	}
 	if err := p.RequireExactClients("a distributed search"); err != nil {
 		return nil, err

@@ -37,7 +37,7 @@ func interruptAt(t *testing.T, skip int) context.Context {
 }
 
 func TestInterruptInAnySearchOfAVerdictIsIncomplete(t *testing.T) {
-	for name, req := range map[string]Request{
+	for name, req := range map[string]request.Request{
 		"default durations": {Faults: "loss"},
 		"given durations":   {Faults: "loss", Params: map[string]string{"ttl": "5s"}},
 		"a longer search":   {Faults: "loss", Limits: request.Limits{MaxStates: 1_000_000}},
@@ -67,7 +67,7 @@ func TestInterruptInAnySearchOfAVerdictIsIncomplete(t *testing.T) {
 }
 
 func TestUsersLimitLeavesTheDurationsUndecided(t *testing.T) {
-	p, err := FromText("large.murphi", largeWithTimer).Plan(Request{Faults: "none", Params: map[string]string{"ttl": "5s"}})
+	p, err := FromText("large.murphi", largeWithTimer).Plan(request.Request{Faults: "none", Params: map[string]string{"ttl": "5s"}})
 	if err != nil {
 		t.Fatal(err)
 	}

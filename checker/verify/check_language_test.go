@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -29,7 +30,7 @@ func TestFinalCoverCountsOnlyWhereItApplies(t *testing.T) {
 		{fmt.Sprintf(model, false, "finish();", "when-called finish"), checker.Safe},
 		{fmt.Sprintf(model, false, "n := 1;", "when-called finish"), checker.Unsafe},
 	} {
-		stuck := func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }
+		stuck := func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) }
 		if res := resultOf(t, c.model, stuck); res.Verdict != c.want {
 			t.Errorf("got %v, want %v:\n%s", res.Verdict, c.want, c.model)
 		}
@@ -55,7 +56,7 @@ func TestNothingReliesOnAnOptionalRule(t *testing.T) {
 		if res := resultOf(t, fmt.Sprintf(recovery, annotation)); res.Verdict != want {
 			t.Errorf("liveness with %q: %v", annotation, res.Verdict)
 		}
-		fair := func(r *verify.Request) { r.Fair = true }
+		fair := func(r *request.Request) { r.Fair = true }
 		if res := resultOf(t, fmt.Sprintf(fairness, annotation), fair); res.Verdict != want {
 			t.Errorf("fairness with %q: %v", annotation, res.Verdict)
 		}
@@ -73,7 +74,7 @@ func BenchmarkUnrequestedFlags(b *testing.B) {
 		}
 		b.Run(fmt.Sprint(flags), func(b *testing.B) {
 			for b.Loop() {
-				if _, err := verify.FromText("flags.murphi", model.String()).Plan(verify.Request{}); err != nil {
+				if _, err := verify.FromText("flags.murphi", model.String()).Plan(request.Request{}); err != nil {
 					b.Fatal(err)
 				}
 			}

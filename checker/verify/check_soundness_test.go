@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi/syntax"
 )
 
-var modes = map[string]verify.Option{"check": func(*verify.Request) {}, "prove": verify.Prove(), "fair": verify.Fair(), "timed": verify.Timed()}
+var modes = map[string]verify.Option{"check": func(*request.Request) {}, "prove": verify.Prove(), "fair": verify.Fair(), "timed": verify.Timed()}
 
-func withoutDeadlock(r *verify.Request) { r.Deadlock = new(checker.DeadlockOff) }
+func withoutDeadlock(r *request.Request) { r.Deadlock = new(checker.DeadlockOff) }
 
 // The first line of each model has the mode, the verdict and the length of the trace.
 func TestSoundnessRegressions(t *testing.T) {

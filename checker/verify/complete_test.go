@@ -10,7 +10,7 @@ import (
 )
 
 // completed returns a report with its advice, and the most states that each task has visited.
-func completed(t *testing.T, name string, req Request, d Details) (*report.Report, map[string]int64) {
+func completed(t *testing.T, name string, req request.Request, d Details) (*report.Report, map[string]int64) {
 	t.Helper()
 	states := map[string]int64{}
 	req.Quick, req.ShortAdvice, req.Progress = true, true, func(p request.Progress) { states[p.Task] = max(states[p.Task], p.States) }
@@ -25,7 +25,7 @@ func completed(t *testing.T, name string, req Request, d Details) (*report.Repor
 func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, brief := range []bool{true, false} {
-		r, states := completed(t, "kazoo", Request{Faults: "delay"}, Details{Repairs: true, Brief: brief})
+		r, states := completed(t, "kazoo", request.Request{Faults: "delay"}, Details{Repairs: true, Brief: brief})
 		if listed := states["--guard in-store"] > 0; listed == brief || r.Exposure.Fix == nil {
 			t.Errorf("brief is %t, but the searches are %v", brief, states)
 		}
@@ -37,7 +37,7 @@ func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
 
 func TestLimitAddsNoWork(t *testing.T) {
 	for _, limit := range []int64{0, 3_000_000} {
-		req := Request{Params: map[string]string{"ttl": "10s"}, Limits: request.Limits{MaxStates: limit}}
+		req := request.Request{Params: map[string]string{"ttl": "10s"}, Limits: request.Limits{MaxStates: limit}}
 		_, states := completed(t, "zkqueue-fencing", req, Details{})
 		if states[""] == 0 || states["--timing bounded"] > 0 {
 			t.Errorf("with the limit %d, a fenced lock has the searches %v", limit, states)

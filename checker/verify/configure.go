@@ -23,7 +23,7 @@ import (
 
 // prepare applies the model's default timing and the number of clients, validates the request and reads
 // its files. It returns the target that suits that many clients.
-func (t *Target) prepare(req Request) (*Target, Request, error) {
+func (t *Target) prepare(req request.Request) (*Target, request.Request, error) {
 	t.applyDefaultTiming(&req)
 	t.liftClients(&req)
 	t = t.namingAtLeast(t.requestedClients(&req))
@@ -35,7 +35,7 @@ func (t *Target) prepare(req Request) (*Target, Request, error) {
 }
 
 // planAgain plans a variation of a settled request. Unlike [Target.Plan], it never runs a check.
-func (t *Target) planAgain(req Request, reuse func(*Plan) bool) (*Plan, error) {
+func (t *Target) planAgain(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
 	t, req, err := t.prepare(req)
 	if err != nil {
 		return nil, err
@@ -44,12 +44,12 @@ func (t *Target) planAgain(req Request, reuse func(*Plan) bool) (*Plan, error) {
 }
 
 // planSettled plans a request whose files are read, and whose other values are settled.
-func (t *Target) planSettled(req Request, reuse func(*Plan) bool) (*Plan, error) {
+func (t *Target) planSettled(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
 	p, err := t.planAsMeant(req, reuse)
 	switch {
 	case errors.As(err, new(*request.ModelError)):
 		return t.planWithPlainTokens(req, err)
-	case errors.As(err, new(*RequestError)):
+	case errors.As(err, new(*request.RequestError)):
 		return nil, withSources(err, req.Sources)
 	case err != nil:
 		return nil, withSources(t.mentionAnyClients(t.blame(req, err)), req.Sources)
@@ -66,8 +66,8 @@ func (t *Target) planSettled(req Request, reuse func(*Plan) bool) (*Plan, error)
 
 // planAsMeant configures a plan for a user's resolved request, together with what follows from its
 // settings. Derived checks inherit the outcome, and imply nothing themselves.
-func (t *Target) planAsMeant(req Request, reuse func(*Plan) bool) (*Plan, error) {
-	configure := func(req Request) (*Plan, error) {
+func (t *Target) planAsMeant(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
+	configure := func(req request.Request) (*Plan, error) {
 		p := &Plan{Target: t, Request: req, relatives: new(relatives)}
 		return p, p.configure(subject.Change{}, reuse)
 	}
@@ -93,7 +93,7 @@ func (t *Target) planAsMeant(req Request, reuse func(*Plan) bool) (*Plan, error)
 
 // planWithPlainTokens plans a request whose model is invalid, if plain tokens make it valid and the
 // target allows that. Otherwise it returns the model's error.
-func (t *Target) planWithPlainTokens(req Request, invalid error) (*Plan, error) {
+func (t *Target) planWithPlainTokens(req request.Request, invalid error) (*Plan, error) {
 	if !t.allowsBrokenTokens.Load() {
 		return nil, invalid
 	}
@@ -108,7 +108,7 @@ func (t *Target) planWithPlainTokens(req Request, invalid error) (*Plan, error) 
 }
 
 // newPlan makes a plan that shares nothing. Of the change, only the task and the edits of the model count.
-func (t *Target) newPlan(req Request, c subject.Change) (*Plan, error) {
+func (t *Target) newPlan(req request.Request, c subject.Change) (*Plan, error) {
 	p := &Plan{Target: t, Request: req, label: c.Task, relatives: new(relatives)}
 	return p, p.configure(c, nil)
 }
@@ -169,7 +169,7 @@ func (p *Plan) selectProperties() (err error) {
 // properties that the request names.
 func (p *Plan) selectLeadsTo(named []string) error {
 	declared, names := subject.Triggers(p.Model), subject.LeadsToNames(p.Model)
-	invalid := func(why string) error { return &RequestError{Flag: "fair", Err: errors.New("--fair: " + why)} }
+	invalid := func(why string) error { return &request.RequestError{Flag: "fair", Err: errors.New("--fair: " + why)} }
 	switch {
 	case !p.Request.Fair:
 		for _, r := range declared {
@@ -237,20 +237,20 @@ func (p *Plan) requireClients() error {
 
 // blame attributes err to the first setting whose removal fixes the request or,
 // failing that, changes the error.
-func (t *Target) blame(req Request, err error) *RequestError {
+func (t *Target) blame(req request.Request, err error) *request.RequestError {
 	type suspect struct {
 		flag, value string
 		remove      Option
 	}
 	suspects := []suspect{
-		{"variant", req.Variant, func(r *Request) { r.Variant = "" }},
-		{"faults", req.Faults, func(r *Request) { r.Faults = "" }},
-		{"timing", "bounded", func(r *Request) { r.Timed = false }},
+		{"variant", req.Variant, func(r *request.Request) { r.Variant = "" }},
+		{"faults", req.Faults, func(r *request.Request) { r.Faults = "" }},
+		{"timing", "bounded", func(r *request.Request) { r.Timed = false }},
 	}
 	for _, flag := range slices.Sorted(maps.Keys(req.Params)) {
-		suspects = append(suspects, suspect{flag, req.Params[flag], func(r *Request) { delete(r.Params, flag) }})
+		suspects = append(suspects, suspect{flag, req.Params[flag], func(r *request.Request) { delete(r.Params, flag) }})
 	}
-	blamed := &RequestError{Err: err}
+	blamed := &request.RequestError{Err: err}
 	for _, s := range suspects[:min(len(suspects), maxSuspects)] {
 		without := req
 		without.Params = maps.Clone(req.Params)

@@ -2,8 +2,9 @@ package verify
 
 import (
 	"errors"
-	"lockcheck/checker/request"
 	"testing"
+
+	"lockcheck/checker/request"
 )
 
 func TestRequestErrors(t *testing.T) {
@@ -11,11 +12,11 @@ func TestRequestErrors(t *testing.T) {
 	for flag, option := range map[string]Option{
 		"faults": Faults("reorder"), "property": Properties("no-lost-update"),
 		"guard": Param("guard", "none"), "clients": Param("clients", 0), "renew": Param("renew", "1h"),
-		"variant": func(r *Request) { r.Variant = "other" }, "resume": func(r *Request) { r.Resume = true },
+		"variant": func(r *request.Request) { r.Variant = "other" }, "resume": func(r *request.Request) { r.Resume = true },
 		"": MaxStates(-1),
 	} {
 		_, err := target.Plan(NewRequest(Faults("pause"), Param("writes", 2), option))
-		if e, ok := errors.AsType[*RequestError](err); !ok || e.Flag != flag {
+		if e, ok := errors.AsType[*request.RequestError](err); !ok || e.Flag != flag {
 			t.Errorf("%s: got %#v", flag, err)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // asked turns flags, each with a value, into a request.
 func asked(flags string) Option {
-	return func(r *Request) {
+	return func(r *request.Request) {
 		words := strings.Fields(flags)
 		for i := 0; i < len(words); i += 2 {
 			flag, value := strings.TrimPrefix(words[i], "--"), words[i+1]
@@ -113,7 +113,7 @@ func TestNoteOnDurationsNamesOurJob(t *testing.T) {
 
 func TestNamedFaultMustOccur(t *testing.T) {
 	model := header + counter + "--! fault pause\nrule x = 0 ==> begin x := 1; end;\n--! fault crash\nrule x > 2 ==> begin x := 0; end;\ninvariant x + x != 3;"
-	implied := func(r *Request) { r.ImpliedFaults = true }
+	implied := func(r *request.Request) { r.ImpliedFaults = true }
 	for _, c := range []struct {
 		options []Option
 		want    string
@@ -130,7 +130,9 @@ func TestNamedFaultMustOccur(t *testing.T) {
 }
 
 func TestGapOfTheRequestReachesEveryResult(t *testing.T) {
-	doubted := func(r *Request) { r.Gaps = []checker.Gap{{Kind: checker.GapConfig, Why: "a doubt", Fix: "settle it"}} }
+	doubted := func(r *request.Request) {
+		r.Gaps = []checker.Gap{{Kind: checker.GapConfig, Why: "a doubt", Fix: "settle it"}}
+	}
 	for _, flags := range []string{"--pause 2s", "--outage 2s"} {
 		if res := check(t, "redisson", asked(flags), doubted).Result; !res.HasGap() {
 			t.Errorf("%s: %s", flags, res.Verdict)
@@ -158,7 +160,7 @@ func TestFiguresIgnoreDefaultsButNotVacuity(t *testing.T) {
 		}
 	}
 
-	trusting := func(r *Request) { r.Trusts = request.TrustRequest }
+	trusting := func(r *request.Request) { r.Trusts = request.TrustRequest }
 	if res := check(t, "redis", Pause(25*time.Second), trusting).Result; res.Verdict != checker.Safe {
 		t.Errorf("the check for a picture is %s", res.Verdict)
 	}
@@ -187,7 +189,7 @@ func TestTrustSkipsOnlyItsOwnDefault(t *testing.T) {
 		request.TrustDefaults: {checker.Safe, true},
 		request.TrustRequest:  {checker.Safe, false}, // nobody will finish this verdict
 	} {
-		p := plan("zkqueue-no-recheck", asked("--faults crash"), func(r *Request) { r.Trusts = trusts })
+		p := plan("zkqueue-no-recheck", asked("--faults crash"), func(r *request.Request) { r.Trusts = trusts })
 		verdict := must(p.Search(t.Context())).Result.Verdict
 		if verdict != want.verdict || p.hasUntriedDefaults() != want.isUntried || p.TriesThirdClient() != (verdict == checker.Unsafe) {
 			t.Errorf("trust %b: %s, with untried defaults: %t", trusts, verdict, p.hasUntriedDefaults())
@@ -196,7 +198,7 @@ func TestTrustSkipsOnlyItsOwnDefault(t *testing.T) {
 }
 
 func TestTryDefaultsFindsWhatTrustHasHidden(t *testing.T) {
-	p := plan("zkqueue-no-recheck", asked("--faults crash"), func(r *Request) { r.Trusts = request.TrustDefaults })
+	p := plan("zkqueue-no-recheck", asked("--faults crash"), func(r *request.Request) { r.Trusts = request.TrustDefaults })
 	trusting := must(p.Search(t.Context())).Result
 
 	p.Request.Trusts = 0

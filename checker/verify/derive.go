@@ -61,7 +61,7 @@ const loopZones = 5_000
 
 // loopPlan returns the timed check of the loop that a change names, with p's limits.
 func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
-	req := Request{
+	req := request.Request{
 		Params:     change.Durations,
 		Faults:     change.Faults,
 		Properties: change.Properties,
@@ -74,7 +74,7 @@ func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
 }
 
 // changedRequest applies a change to a copy of p's request, and validates the result.
-func (p *Plan) changedRequest(change subject.Change) (Request, error) {
+func (p *Plan) changedRequest(change subject.Change) (request.Request, error) {
 	req := p.Request
 	req.MustHold = nil  // no gate relies on a derived check
 	req.AnyClients = "" // and it has one size
@@ -86,7 +86,7 @@ func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 	if change.Options == nil {
 		resolve.DropRequirements(&req)
 	} else {
-		resolved, err := p.Target.Read(Request{Params: change.Options, LoopOptions: req.LoopOptions})
+		resolved, err := p.Target.Read(request.Request{Params: change.Options, LoopOptions: req.LoopOptions})
 		if err != nil {
 			return req, err
 		}
@@ -119,7 +119,7 @@ func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 }
 
 // changeProperties applies the part of a change that says what to decide.
-func changeProperties(req *Request, change subject.Change) {
+func changeProperties(req *request.Request, change subject.Change) {
 	if change.Safety {
 		if req.Fair { // the named properties may need fairness
 			req.Properties = nil
@@ -135,7 +135,7 @@ func changeProperties(req *Request, change subject.Change) {
 
 // overrideParams sets parameters in req. It replaces the request's variant by the parameters that
 // it stands for, because the new ones may contradict it.
-func (p *Plan) overrideParams(req *Request, params map[string]string) {
+func (p *Plan) overrideParams(req *request.Request, params map[string]string) {
 	current := subject.Merged(p.variantParams(), req.Params)
 	req.Params = subject.Merged(current, params)
 	req.Variant = ""
@@ -174,7 +174,7 @@ func (p *Plan) SwitchFaults(list string) (*Plan, error) {
 }
 
 // replan plans another request for p's target, and reuses p's model if it fits.
-func (p *Plan) replan(req Request, match faultMatch) (*Plan, error) {
+func (p *Plan) replan(req request.Request, match faultMatch) (*Plan, error) {
 	return planFrom(p.Target.planAgain, req, func(resolved *Plan) *Plan {
 		if resolved.fits(p, match) {
 			return p

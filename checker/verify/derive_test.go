@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/model/effort"
 )
 
@@ -12,8 +13,8 @@ func TestSwitchFaultsEqualsPlan(t *testing.T) {
 		"ttl":     {"duplicate", "renewal-stops", "none", "pause=1", "crash", "crash=0,delay", "default"},
 		"redlock": {"restart", "failover", "loss"},
 	} {
-		for _, option := range effort.FewerRows(t, []Option{func(*Request) {}}, []Option{func(*Request) {}, Timed()}) {
-			small := func(r *Request) { r.MaxStates = 1000 }
+		for _, option := range effort.FewerRows(t, []Option{func(*request.Request) {}}, []Option{func(*request.Request) {}, Timed()}) {
+			small := func(r *request.Request) { r.MaxStates = 1000 }
 			p := plan(name, Faults("none"), option, small)
 			must(p.Check(t.Context()))
 			for _, list := range lists {
@@ -51,7 +52,7 @@ func TestRetimeEqualsPlan(t *testing.T) {
 	for _, durations := range []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil} {
 		base = must(base.Retime(durations))
 		got := must(base.Check(t.Context()))
-		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *Request) { r.Params = durations })
+		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *request.Request) { r.Params = durations })
 		got.Timers, want.Timers, got.Pace, want.Pace = nil, nil, nil, nil // functions are never equal
 		if !reflect.DeepEqual(got, want) {
 			t.Errorf("%v:\n got %+v\nwant %+v", durations, got.Config.Durations, want.Config.Durations)

@@ -12,8 +12,8 @@ import (
 type Checked struct {
 	Name    string
 	Target  *Target
-	Request Request                 // with its files, not resolved
-	Places  map[string]report.Place // where each of Request.Params is written, if anywhere
+	Request request.Request         // with its files, not resolved
+	Places  map[string]report.Place // where each of request.Request.Params is written, if anywhere
 	FailOn  []report.CaveatKind     // with such a caveat, a SAFE does not pass
 	Report  *report.Report          // SAFE or UNSAFE; nil if the request is invalid
 }
@@ -48,7 +48,7 @@ func Diagnose(ctx context.Context, checks ...Checked) []*report.Diagnosis {
 
 // requestForTrials returns the request that a diagnosis repeats with edited files. It lists all
 // files in ConfigFiles, and drops the settings that belong to the verdict's own search.
-func requestForTrials(req Request) Request {
+func requestForTrials(req request.Request) request.Request {
 	files := configFiles(&req)
 	req.Config, req.ConfigFiles = "", nil
 	for _, file := range files {
@@ -66,7 +66,7 @@ func requestForTrials(req Request) Request {
 }
 
 // planTrial is [Target.Plan] for package diagnose, which cannot import this one.
-func (t *Target) planTrial(req Request) (diagnose.Plan, error) {
+func (t *Target) planTrial(req request.Request) (diagnose.Plan, error) {
 	p, err := t.Plan(req)
 	if err != nil {
 		return diagnose.Plan{}, err

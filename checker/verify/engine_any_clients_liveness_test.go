@@ -31,11 +31,11 @@ func jamming(defaultClients, jamAt int) string {
 func TestMoreClientsFindWhatGetsStuck(t *testing.T) {
 	const violated = `invariant "grant-exclusion" n < 1;`
 	onlyDeadlock := func(model string) string { return strings.Replace(model, `liveness "recoverable" n = 0;`, "", 1) }
-	deadlock := func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }
-	asItIs := func(*verify.Request) {}
-	gated := func(r *verify.Request) { r.GatesLiveness = true }
-	expected := func(r *verify.Request) { r.MustHold = []string{"recoverable"} }
-	gatedAndQuick := func(r *verify.Request) { r.GatesLiveness, r.Quick = true, true }
+	deadlock := func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) }
+	asItIs := func(*request.Request) {}
+	gated := func(r *request.Request) { r.GatesLiveness = true }
+	expected := func(r *request.Request) { r.MustHold = []string{"recoverable"} }
+	gatedAndQuick := func(r *request.Request) { r.GatesLiveness, r.Quick = true, true }
 
 	for _, c := range []struct {
 		name, model string
@@ -97,7 +97,7 @@ func TestOnlyAnUngatedCellMayGiveUpOnThreeClients(t *testing.T) {
 		{"a large cell", tooLargeForCell, request.Limits{InTable: true}, "safe 2"},
 		{"a large cell of a gate", tooLargeForCell, request.Limits{InTable: true, GatesLiveness: true}, "safe 3"},
 	} {
-		res := resultOf(t, c.model, verify.Param("clients", "any"), func(r *verify.Request) {
+		res := resultOf(t, c.model, verify.Param("clients", "any"), func(r *request.Request) {
 			r.Limits = c.limits
 			r.Trusts = request.TrustRequest // the model's invariant cannot fail
 		})

@@ -88,7 +88,7 @@ func TestLongSearchNamesAnyClientsIfAProofSupportsIt(t *testing.T) {
 }
 
 // reportFor returns nil if the lock refuses the request.
-func reportFor(t *testing.T, name string, req verify.Request) *report.Report {
+func reportFor(t *testing.T, name string, req request.Request) *report.Report {
 	t.Helper()
 	target, err := verify.Open(name)
 	if err != nil {
@@ -106,7 +106,7 @@ func reportFor(t *testing.T, name string, req verify.Request) *report.Report {
 }
 
 // drawVariant returns a request with one fault and one changed choice, which often breaks the lock.
-func drawVariant(t *testing.T, random *rand.Rand, name string) verify.Request {
+func drawVariant(t *testing.T, random *rand.Rand, name string) request.Request {
 	target, err := verify.Open(name)
 	if err != nil {
 		t.Fatal(err)
@@ -125,7 +125,7 @@ func TestThreeClientsNeverContradictAProof(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	type draw struct {
 		lock string
-		req  verify.Request
+		req  request.Request
 	}
 	draws := []draw{ // these take three clients
 		{"zkqueue", verify.NewRequest(verify.Param("recheck", "no"), verify.Faults("crash"))},

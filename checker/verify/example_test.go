@@ -6,6 +6,7 @@ import (
 	"log"
 	"time"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -36,7 +37,7 @@ func ExamplePlan_Threshold() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	plan, err := target.Plan(verify.Request{Timed: true, Faults: "pause=1", Params: map[string]string{"max-pause": "12s"}})
+	plan, err := target.Plan(request.Request{Timed: true, Faults: "pause=1", Params: map[string]string{"max-pause": "12s"}})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 )
@@ -14,7 +15,7 @@ import (
 // cell, which only the slow tests have, is too large. Rules choose the random tokens.
 func TestCellsOfARowShareAProgram(t *testing.T) {
 	for _, token := range effort.FewerRows(t, []string{"counter"}, []string{"counter", "random", "snowflake"}) {
-		cell := func(r *Request) {
+		cell := func(r *request.Request) {
 			r.Headline, r.MaxStates = true, sharedStates+1
 			r.Params = map[string]string{"token": token, "guard": "reject-lower"}
 		}
@@ -51,7 +52,7 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 
 // The cells share one slice, so each must still switch off the faults that it lacks.
 func TestSlicedProbesDecideAsTheirOwnPrograms(t *testing.T) {
-	p := plan("ttl", func(r *Request) { r.Params = map[string]string{"guard": "compare-version", "workload": "rmw"} })
+	p := plan("ttl", func(r *request.Request) { r.Params = map[string]string{"guard": "compare-version", "workload": "rmw"} })
 	for _, faults := range []string{"none", "restart", "duplicate", "pause"} {
 		decide := func(e subject.Effort) *checker.Result {
 			return must(must(p.subject().With(subject.Change{Faults: faults, Probe: true})).Search(t.Context(), e))
@@ -88,10 +89,10 @@ func TestSearchUntilViolationsStopsAfterTheLastOfThem(t *testing.T) {
 // Without ranks the tokens run out, so a program with ranks would turn INCOMPLETE into SAFE.
 func TestSharedProgramHasTheSameReductions(t *testing.T) {
 	target, planner := must(Library("ttl-fencing")), &Planner{Capacity: 4}
-	first := must(planner.Plan(target, NewRequest(Faults("crash"), func(r *Request) { r.Headline = true })))
+	first := must(planner.Plan(target, NewRequest(Faults("crash"), func(r *request.Request) { r.Headline = true })))
 	must(first.Check(t.Context()))
 	planner.Release(first)
-	req := NewRequest(Faults("none"), func(r *Request) { r.Headline, r.NoRanks = true, true })
+	req := NewRequest(Faults("none"), func(r *request.Request) { r.Headline, r.NoRanks = true, true })
 	got, want := must(must(planner.Plan(target, req)).Check(t.Context())), must(must(target.Plan(req)).Check(t.Context()))
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v with %d states, want %v with %d", got.Result.Verdict, got.Result.States, want.Result.Verdict, want.Result.States)
@@ -125,7 +126,7 @@ rule x < 447 ==> begin x := x + 1; end;
 rule begin y := (y + 1) % 448; end;
 invariant "inside" x + y <= 894;`
 	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * sharedStates: checker.Safe, 1000: checker.Incomplete} {
-		p := plan(grid, func(r *Request) { r.Headline, r.MaxStates = true, limit })
+		p := plan(grid, func(r *request.Request) { r.Headline, r.MaxStates = true, limit })
 		res := must(p.Check(t.Context())).Result
 		if shared := p.System == nil; res.Verdict != want || shared != (limit == 1000) || !shared && res.States != side*side {
 			t.Errorf("with the limit %d: %v after %d states, shared is %t", limit, res.Verdict, res.States, shared)

@@ -85,7 +85,7 @@ func (b adviceBuilder) sizeThatStaysUnsafe(ctx context.Context, fix *report.Fix)
 // requestedClients returns the number of clients that the user asked about.
 func (b adviceBuilder) requestedClients() int {
 	if res := b.report.Result; answersAnyClients(res) {
-		return resolve.MostClients(&Request{AnyClients: res.Proof.Asked})
+		return resolve.MostClients(&request.Request{AnyClients: res.Proof.Asked})
 	}
 	return b.plan.clients()
 }

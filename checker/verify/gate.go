@@ -20,7 +20,7 @@ type Job struct {
 
 // Jobs returns the jobs that need a check each. It returns nil if one check covers the request's
 // files, or if their selectors already choose a job.
-func (t *Target) Jobs(req Request) (all []Job, err error) {
+func (t *Target) Jobs(req request.Request) (all []Job, err error) {
 	settings, files := t.readerOf(req)
 	if settings == nil {
 		return nil, nil
@@ -35,7 +35,7 @@ func (t *Target) Jobs(req Request) (all []Job, err error) {
 
 // WithoutLines returns a request's config files with a key path in place of each line selector,
 // which would select something else after an edit. It fails if no path reads the same settings.
-func (t *Target) WithoutLines(req Request) ([]request.ConfigFile, error) {
+func (t *Target) WithoutLines(req request.Request) ([]request.ConfigFile, error) {
 	settings, files := t.readerOf(req)
 	for i, file := range files {
 		if !options.SelectsLine(file) {
@@ -64,7 +64,7 @@ func (t *Target) WithoutLines(req Request) ([]request.ConfigFile, error) {
 }
 
 // resolveWithFiles is [Target.Resolve] with these config files in place of the request's.
-func (t *Target) resolveWithFiles(req Request, files []options.File) (Request, error) {
+func (t *Target) resolveWithFiles(req request.Request, files []options.File) (request.Request, error) {
 	req.Config = ""
 	req.ConfigFiles = files
 	return t.Resolve(req)
@@ -72,7 +72,7 @@ func (t *Target) resolveWithFiles(req Request, files []options.File) (Request, e
 
 // SearchOptions is like [Target.Occurrences], but stops when ctx ends, and leaves out the files and
 // folders for which skip, if not nil, is true. The caveats name the files that may have more places.
-func (t *Target) SearchOptions(ctx context.Context, dir string, exclude []string, skip func(name string) bool, reqs ...Request) ([]report.Occurrence, report.CaveatList, error) {
+func (t *Target) SearchOptions(ctx context.Context, dir string, exclude []string, skip func(name string) bool, reqs ...request.Request) ([]report.Occurrence, report.CaveatList, error) {
 	var readings []options.Reading
 	for _, req := range reqs {
 		settings, files := t.readerOf(req)
@@ -93,7 +93,7 @@ func (t *Target) SearchOptions(ctx context.Context, dir string, exclude []string
 }
 
 // Doubts returns those about a request's config files that keep it from being SAFE.
-func (t *Target) Doubts(req Request) (all []report.Doubt) {
+func (t *Target) Doubts(req request.Request) (all []report.Doubt) {
 	_, req, err := t.prepare(req)
 	doubts, hasDoubts := req.Unsettled.(*configDoubts)
 	if err != nil || !hasDoubts { // the check reports an error
@@ -109,14 +109,14 @@ func (t *Target) Doubts(req Request) (all []report.Doubt) {
 
 // readsSameSettings reports whether two resolved requests have the same values from the same lines,
 // so that the selector of one can replace that of the other.
-func readsSameSettings(a, b Request) bool {
+func readsSameSettings(a, b request.Request) bool {
 	sameLine := func(x, y report.Source) bool { return x.File == y.File && x.Line == y.Line }
 	return maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)
 }
 
 // readerOf returns a request's config files, and the settings into which they can be read. Those
 // are nil if it has no files, or has an error that [Target.Resolve] reports.
-func (t *Target) readerOf(req Request) (*options.Settings, []options.File) {
+func (t *Target) readerOf(req request.Request) (*options.Settings, []options.File) {
 	files := filesToRead(&req)
 	if files == nil || t.Err() != nil {
 		return nil, files

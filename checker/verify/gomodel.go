@@ -139,12 +139,12 @@ var goSettings = []string{
 	"MaxStates", "MaxDepth", "Timeout", "First", "Headline", "Workers", "Memory", "InMemory", "CacheStats",
 }
 
-func refuseMurphiSettings(req Request) error {
+func refuseMurphiSettings(req request.Request) error {
 	value := reflect.ValueOf(req)
 	for _, field := range reflect.VisibleFields(value.Type()) {
 		isSet := !field.Anonymous && !value.FieldByIndex(field.Index).IsZero()
 		if isSet && !slices.Contains(goSettings, field.Name) {
-			return &RequestError{Err: fmt.Errorf("the setting %s needs a Murphi model; see docs/guides/go-api.md", field.Name)}
+			return &request.RequestError{Err: fmt.Errorf("the setting %s needs a Murphi model; see docs/guides/go-api.md", field.Name)}
 		}
 	}
 	return nil

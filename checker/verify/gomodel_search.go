@@ -16,7 +16,7 @@ import (
 // A goCheck is a Go model and what the user asks about it.
 type goCheck struct {
 	model *gosystem.Model
-	req   Request
+	req   request.Request
 }
 
 // isCell reports whether the check is a cell of a table, whose other cells have the other faults.
@@ -26,13 +26,13 @@ func (c goCheck) isCell() bool { return request.IsCell(&c.req) }
 func (c goCheck) system(faults string) (*gosystem.System, error) {
 	sys := gosystem.New(c.model)
 	if c.req.Fair && !sys.HasGoal() {
-		return nil, &RequestError{Flag: "fair", Err: errors.New("the setting Fair needs a goal; declare one with Recoverable")}
+		return nil, &request.RequestError{Flag: "fair", Err: errors.New("the setting Fair needs a goal; declare one with Recoverable")}
 	}
 	if err := sys.SelectFaults(faults); err != nil {
 		return nil, request.Invalid("faults", faults, err)
 	}
 	if err := sys.SelectProperties(c.req.Properties); err != nil {
-		return nil, &RequestError{Flag: "property", Err: err}
+		return nil, &request.RequestError{Flag: "property", Err: err}
 	}
 	return sys, nil
 }

@@ -42,7 +42,7 @@ func TestNamedFaultOfAGoModelMustOccur(t *testing.T) {
 	m.Invariant("always", always)
 
 	for trusts, want := range map[request.Trust]checker.Verdict{0: checker.Incomplete, request.TrustRequest: checker.Safe} {
-		r := must(CheckModel(t.Context(), m, Faults("crash"), func(r *Request) { r.Trusts = trusts }))
+		r := must(CheckModel(t.Context(), m, Faults("crash"), func(r *request.Request) { r.Trusts = trusts }))
 		if r.Result.Verdict != want {
 			t.Errorf("trust %b: %s, want %s", trusts, r.Result.Verdict, want)
 		}

@@ -14,7 +14,7 @@ import (
 func (p *Plan) command() string { return p.commandFor(p.meaning.Typed) }
 
 // commandFor returns the command-line arguments that apply req to the plan's target.
-func (p *Plan) commandFor(req Request) string {
+func (p *Plan) commandFor(req request.Request) string {
 	return req.Command(cmp.Or(p.Target.Argument, p.Target.Name))
 }
 

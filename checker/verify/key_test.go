@@ -12,26 +12,26 @@ func TestCommandAndKeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan := func(req Request) *Plan {
+	plan := func(req request.Request) *Plan {
 		p, err := target.Plan(req)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return p
 	}
-	base := plan(Request{})
+	base := plan(request.Request{})
 	for _, c := range []struct {
-		req                    Request
+		req                    request.Request
 		command                string
 		sameResult, sameStates bool
 	}{
-		{Request{Faults: "default", Limits: request.Limits{Workers: 3}}, "ttl", true, true},
+		{request.Request{Faults: "default", Limits: request.Limits{Workers: 3}}, "ttl", true, true},
 		{NewRequest(Param("clients", 2)), "ttl --clients 2", true, true},
 		{NewRequest(Param("clients", 3)), "ttl --clients 3", false, false},
 		{NewRequest(Fair()), "ttl --fair", false, true},
-		{Request{Limits: request.Limits{MaxDepth: new(0)}}, "ttl --max-depth 0", false, true},
+		{request.Request{Limits: request.Limits{MaxDepth: new(0)}}, "ttl --max-depth 0", false, true},
 		{NewRequest(Invariant("1 < 2")), "ttl --invariant '1 < 2'", false, false},
-		{Request{NoSymmetry: true}, "ttl --symmetry off", false, false},
+		{request.Request{NoSymmetry: true}, "ttl --symmetry off", false, false},
 	} {
 		p := plan(c.req)
 		result, states := p.Key() == base.Key(), p.key(request.StateSpace) == base.key(request.StateSpace)
@@ -54,7 +54,7 @@ func TestKeyHoldsTheProductsLimits(t *testing.T) {
 // Each pair configures the same model, but only one of the two may have a gap or a hidden violation.
 func TestKeyHoldsWhatAVerdictTakesOnTrust(t *testing.T) {
 	key := func(trusts request.Trust, keepsData bool) string {
-		return plan("zkqueue", Faults("crash"), func(r *Request) { r.Trusts, r.MustKeepData = trusts, keepsData }).Key()
+		return plan("zkqueue", Faults("crash"), func(r *request.Request) { r.Trusts, r.MustKeepData = trusts, keepsData }).Key()
 	}
 	if key(request.TrustDefaults, true) == key(request.TrustDefaults, false) {
 		t.Error("a gate on data has the key of a plain check")

@@ -1,15 +1,16 @@
 package verify
 
 import (
-	"lockcheck/checker/request"
 	"runtime"
 	"testing"
+
+	"lockcheck/checker/request"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 )
 
 func TestDefaultWorkersFitInMemory(t *testing.T) {
-	p, err := FromText("m.murphi", "var x: boolean; startstate begin x := false; end;").Plan(Request{})
+	p, err := FromText("m.murphi", "var x: boolean; startstate begin x := false; end;").Plan(request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

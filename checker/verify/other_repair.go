@@ -57,7 +57,7 @@ func (b adviceBuilder) addOtherRepair(ctx context.Context, repairs *repair.Searc
 func (p *Plan) forOtherRepair(other *report.OtherRepair) *Plan {
 	lock := *p
 	lock.meaning.Implied = false
-	for _, req := range []*Request{&lock.Request, &lock.meaning.Typed} {
+	for _, req := range []*request.Request{&lock.Request, &lock.meaning.Typed} {
 		req.Properties, req.Invariants = nil, nil
 		req.Fair = false
 		req.Prove = false

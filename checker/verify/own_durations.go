@@ -14,7 +14,7 @@ import (
 // table needs dozens, which differ only in their faults, so they share a model, a program and their results.
 
 // planTimed plans a timed request for p's target.
-func (p *Plan) planTimed(req Request) (*Plan, error) {
+func (p *Plan) planTimed(req request.Request) (*Plan, error) {
 	hasSiblings := p.varies || request.IsCell(&p.Request)
 	if !hasSiblings || p.durationNeed() != report.BestEffort || slices.ContainsFunc(p.Settings.Faults, hasBudget) {
 		return p.Target.planAgain(req, nil)

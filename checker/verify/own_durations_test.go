@@ -24,7 +24,7 @@ invariant "in-time" !(working & expired);
 `
 
 func TestTimedSearchesOfARowShareOnlyEqualResults(t *testing.T) {
-	cell := plan(lateUnderDelay, Faults("loss"), func(r *Request) { request.SetCell(r, true) })
+	cell := plan(lateUnderDelay, Faults("loss"), func(r *request.Request) { request.SetCell(r, true) })
 	var first *Plan
 	for _, tt := range []struct {
 		faults, ttl string
@@ -63,7 +63,7 @@ func TestTimedSearchesOfARowShareOnlyEqualResults(t *testing.T) {
 }
 
 func TestTimedSearchOfLimitedDepthIsNotShared(t *testing.T) {
-	cell := plan(lateUnderDelay, Faults("delay"), func(r *Request) { request.SetCell(r, true) })
+	cell := plan(lateUnderDelay, Faults("delay"), func(r *request.Request) { request.SetCell(r, true) })
 	timed := planEngine{must(cell.timedForVerdict())}
 	var shallow verdict.Settings
 	shallow.MaxDepth = new(1)

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -108,7 +109,7 @@ func TestNewJudge(t *testing.T) {
 		return all
 	}
 	for _, properties := range [][]string{nil, {"all"}, {"mutual-exclusion", "grant-exclusion"}} {
-		p := plan("zkqueue", Properties(properties...), func(r *Request) { r.Deadlock = new(checker.DeadlockStuck) })
+		p := plan("zkqueue", Properties(properties...), func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) })
 		if err := p.Compile(); err != nil {
 			t.Fatal(err)
 		}

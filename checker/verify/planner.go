@@ -19,7 +19,7 @@ type Planner struct {
 }
 
 // Plan is like [Target.Plan]. The plan is the caller's until it calls Release.
-func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
+func (pl *Planner) Plan(t *Target, req request.Request) (*Plan, error) {
 	// A table never returns to a set of faults. A suite may, and then
 	// needs the compiled model again, so a check with other faults must not take that away.
 	match := sameFaults

@@ -3,6 +3,8 @@ package verify
 import (
 	"reflect"
 	"testing"
+
+	"lockcheck/checker/request"
 )
 
 // To find the cause of a violation, each cell checks the lock again without one of the user's flags.
@@ -47,9 +49,9 @@ func TestPlannerChecksSymmetryAgain(t *testing.T) {
 		startstate begin undefine first; done := false; end;
 		rule !done ==> begin for c: id do first := c; end; done := true; end;`
 	target, planner := FromText("m.murphi", asymmetric), Planner{Capacity: 1}
-	planner.Release(must(planner.Plan(target, Request{NoSymmetry: true})))
-	reused, reusedErr := planner.Plan(target, Request{})
-	fresh, freshErr := target.Plan(Request{})
+	planner.Release(must(planner.Plan(target, request.Request{NoSymmetry: true})))
+	reused, reusedErr := planner.Plan(target, request.Request{})
+	fresh, freshErr := target.Plan(request.Request{})
 	if freshErr == nil && fresh.Warnings == nil {
 		t.Fatal("the model is symmetric")
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/specs"
 )
@@ -85,15 +86,15 @@ func BenchmarkPolling(b *testing.B) {
 	for _, c := range []struct {
 		name, model string
 		answer      func(context.Context, *Plan) error
-		req         Request
+		req         request.Request
 	}{
-		{"standby", standby, check, Request{Pause: "17s"}},
-		{"long lease", standby, check, Request{Pause: "4m", Params: params{"ttl": "5m"}}},
-		{"three clients", standby, check, Request{Pause: "17s", Params: params{"clients": "3"}}},
-		{"unsafe", standby, check, Request{Pause: "30s"}},
-		{"unsafe long lease", standby, check, Request{Pause: "6m", Params: params{"ttl": "5m"}}},
-		{"threshold", retrying(), threshold, Request{Timed: true}},
-		{"threshold with a cleanup", swept(standingBy("[0, inf)")), threshold, Request{Timed: true}},
+		{"standby", standby, check, request.Request{Pause: "17s"}},
+		{"long lease", standby, check, request.Request{Pause: "4m", Params: params{"ttl": "5m"}}},
+		{"three clients", standby, check, request.Request{Pause: "17s", Params: params{"clients": "3"}}},
+		{"unsafe", standby, check, request.Request{Pause: "30s"}},
+		{"unsafe long lease", standby, check, request.Request{Pause: "6m", Params: params{"ttl": "5m"}}},
+		{"threshold", retrying(), threshold, request.Request{Timed: true}},
+		{"threshold with a cleanup", swept(standingBy("[0, inf)")), threshold, request.Request{Timed: true}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			times := map[string][]time.Duration{}

@@ -15,7 +15,7 @@ import (
 
 // Read is like [Target.Resolve], but runs no check. It is for a caller that derives several checks
 // from one request. It leaves its doubts in the request's Unsettled, for [Settle].
-func (t *Target) Read(req Request) (Request, error) {
+func (t *Target) Read(req request.Request) (request.Request, error) {
 	normalizeLengths(&req)
 	if err := t.Err(); err != nil {
 		return req, err
@@ -76,7 +76,7 @@ func isFileOrStdin(name string) bool {
 
 // normalizeLengths rewrites the lengths of faults and requirements, such as PT45S, in Go's syntax.
 // It leaves an invalid one for the plan to report.
-func normalizeLengths(req *Request) {
+func normalizeLengths(req *request.Request) {
 	for _, length := range []*string{&req.Pause, &req.Delay, &req.ClockJump, &req.Outage, &req.MaxFailover} {
 		if text, err := options.Duration(*length, ""); err == nil {
 			*length = text
@@ -85,7 +85,7 @@ func normalizeLengths(req *Request) {
 }
 
 // withOptions returns req with the flags that its options and files stand for, and their origins.
-func withOptions(req Request, settings *options.Settings) Request {
+func withOptions(req request.Request, settings *options.Settings) request.Request {
 	req.Config, req.ConfigFiles = "", nil
 	req.Params = settings.Flags()
 	if len(settings.LoopOptions) > 0 {
@@ -99,7 +99,7 @@ func withOptions(req Request, settings *options.Settings) Request {
 }
 
 // configFiles returns all files of a request, in the order of their layers.
-func configFiles(req *Request) []request.ConfigFile {
+func configFiles(req *request.Request) []request.ConfigFile {
 	if req.Config == "" {
 		return req.ConfigFiles
 	}
@@ -107,7 +107,7 @@ func configFiles(req *Request) []request.ConfigFile {
 }
 
 // filesToRead returns the [configFiles] of a request, with each FILE#PATH split.
-func filesToRead(req *Request) (files []options.File) {
+func filesToRead(req *request.Request) (files []options.File) {
 	for _, file := range configFiles(req) {
 		files = append(files, SplitConfig(file))
 	}
@@ -116,7 +116,7 @@ func filesToRead(req *Request) (files []options.File) {
 
 // configError attributes err to the --config flag of the file that it is about, or else to the
 // first. files holds the request's [filesToRead].
-func configError(req *Request, files []options.File, err error) error {
+func configError(req *request.Request, files []options.File, err error) error {
 	blamed := 0
 	if located, ok := errors.AsType[*report.SourceError](err); ok {
 		isSource := func(f options.File) bool { return f.Name == located.Sources[0].File }
@@ -127,7 +127,7 @@ func configError(req *Request, files []options.File, err error) error {
 
 // withSources adds the places in the files to an error about values that came from there.
 func withSources(err error, sources []report.Source) error {
-	if e, ok := errors.AsType[*RequestError](err); ok {
+	if e, ok := errors.AsType[*request.RequestError](err); ok {
 		if blamed := options.Blame(sources, e.Flag, e.Err); blamed != nil {
 			return request.Invalid(e.Flag, e.Value, blamed)
 		}

@@ -102,7 +102,7 @@ func TestSources(t *testing.T) {
 	}
 	_, err = target.Plan(req)
 	rejected, ok := errors.AsType[*report.SourceError](err)
-	if !ok || !errors.As(err, new(*RequestError)) || len(rejected.Sources) != 2 {
+	if !ok || !errors.As(err, new(*request.RequestError)) || len(rejected.Sources) != 2 {
 		t.Fatalf("got %#v", err)
 	}
 	if first, second := rejected.Sources[0], rejected.Sources[1]; first.File != "b.yaml" || first.Text != "40s" || second.Line != 3 {

@@ -11,8 +11,8 @@ import (
 
 func TestConfigSetsAUsersModel(t *testing.T) {
 	model := FromText("mine.murphi", "--! duration DRIFT 0% \"rate error\"\n"+specs.HeartbeatStarter)
-	resolve := func(text string, params map[string]string) (Request, error) {
-		return model.Resolve(Request{Params: params, ConfigFiles: []request.ConfigFile{{Name: "app.yaml", Text: []byte(text)}}})
+	resolve := func(text string, params map[string]string) (request.Request, error) {
+		return model.Resolve(request.Request{Params: params, ConfigFiles: []request.ConfigFile{{Name: "app.yaml", Text: []byte(text)}}})
 	}
 	got, err := resolve("lock: {ttl: 1m, drift: 2%, guard: Fencing, clients: 3}\npool: {clients: 50}\n", map[string]string{"clients": "1"})
 	want := map[string]string{"ttl": "1m", "drift": "2%", "guard": "fencing", "clients": "1"}
@@ -39,7 +39,7 @@ func TestConfigWithOtherNames(t *testing.T) {
 		"lock: {ttl: 7s, extend_every: 2s}":                     "may be meant as heartbeat",
 		"lock: {ttl: 7s, heartbeat: 2s, slack: 3s}":             "assumes that it does not set skew",
 	} {
-		req, err := model.Resolve(Request{ConfigFiles: []request.ConfigFile{{Name: "app.yaml", Text: []byte(text)}}})
+		req, err := model.Resolve(request.Request{ConfigFiles: []request.ConfigFile{{Name: "app.yaml", Text: []byte(text)}}})
 		got := "ttl=" + req.Params["ttl"]
 		if err != nil {
 			got = err.Error()

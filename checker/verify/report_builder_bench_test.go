@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/caveat/pitfall"
 	"lockcheck/specs"
 )
@@ -16,13 +17,13 @@ func BenchmarkPitfalls(b *testing.B) {
 	textbook := func(name string) string { return string(must(fs.ReadFile(specs.Textbook(), name+".murphi"))) }
 	for _, c := range []struct {
 		name, text string
-		req        Request
+		req        request.Request
 	}{
-		{"starter", specs.Starter, Request{Fencing: true}},
-		{"heartbeat", specs.HeartbeatStarter, Request{Pause: "8s"}},
-		{"ttl", textbook("ttl"), Request{Fencing: true}},
-		{"redlock", textbook("redlock"), Request{Faults: "crash"}},
-		{"zkqueue", textbook("zkqueue"), Request{Fencing: true}},
+		{"starter", specs.Starter, request.Request{Fencing: true}},
+		{"heartbeat", specs.HeartbeatStarter, request.Request{Pause: "8s"}},
+		{"ttl", textbook("ttl"), request.Request{Fencing: true}},
+		{"redlock", textbook("redlock"), request.Request{Faults: "crash"}},
+		{"zkqueue", textbook("zkqueue"), request.Request{Fencing: true}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			var whole, tests time.Duration

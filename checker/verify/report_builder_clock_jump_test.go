@@ -44,7 +44,7 @@ func TestClockJumpKeepsAStandingSkew(t *testing.T) {
 
 	onlySkew := strings.NewReplacer(" - MAX_JUMP", "", `--! duration MAX_JUMP 1h "the jump"`, "").Replace(skewedLease)
 	_, err := verify.FromText("m.murphi", onlySkew).Plan(verify.NewRequest(verify.ClockJump(time.Second)))
-	if !errors.As(err, new(*verify.RequestError)) || !strings.Contains(err.Error(), "role max-jump") {
+	if !errors.As(err, new(*request.RequestError)) || !strings.Contains(err.Error(), "role max-jump") {
 		t.Errorf("got %v", err)
 	}
 }

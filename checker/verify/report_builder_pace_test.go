@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/model/effort"
 )
 
@@ -30,7 +31,7 @@ func TestTieIsNamedOnlyIfNoTimesAvoidIt(t *testing.T) {
 		lease, deadline, latency := 6+random.IntN(3), 5+random.IntN(4), random.IntN(4)
 		assertion := []string{"", `assert stopped "stopped";`}[i%2]
 		source := fmt.Sprintf(raceOfTimers, lease, deadline, latency, assertion)
-		p, err := FromText("race.murphi", source).Plan(Request{Timed: true})
+		p, err := FromText("race.murphi", source).Plan(request.Request{Timed: true})
 		if err != nil {
 			t.Fatal(err)
 		}

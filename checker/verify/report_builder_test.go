@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 )
 
 func TestQualifiers(t *testing.T) {
@@ -20,7 +21,7 @@ func TestQualifiers(t *testing.T) {
 		{"etcd-recheck", "pause", false, report.Restricted},
 		{"etcd-recheck", "pause=1", true, report.Restricted},
 	} {
-		r := check(t, c.name, Faults(c.faults), func(r *Request) { r.Timed = c.timed })
+		r := check(t, c.name, Faults(c.faults), func(r *request.Request) { r.Timed = c.timed })
 		if shown := strings.Join(slices.Concat(r.Caveats, r.Notes), " "); r.Qualifier.Mark != c.want || !strings.Contains(shown, r.Qualifier.Why) {
 			t.Errorf("%+v: got %q with %q", c, r.Qualifier, shown)
 		}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model"
 	"lockcheck/model/effort"
@@ -95,7 +96,7 @@ func TestFairAgreesWithNaiveSearch(t *testing.T) {
 	verdicts := map[checker.Verdict]uint64{}
 	for seed := range models {
 		text := randomFairModel(seed)
-		p, err := verify.FromText("m.murphi", text).Plan(verify.Request{})
+		p, err := verify.FromText("m.murphi", text).Plan(request.Request{})
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text)
 		}

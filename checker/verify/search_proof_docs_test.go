@@ -70,7 +70,7 @@ func findRow(text []byte, name string) string {
 }
 
 func proofRow(t *testing.T, name string) string {
-	p := proofPlan(t, name, Request{})
+	p := proofPlan(t, name, request.Request{})
 	faults := []string{"none"}
 	for i, f := range p.Settings.Faults {
 		faults = append(faults[:i], f.Kind)

@@ -20,7 +20,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 	limits := request.Limits{MaxStates: 5000, Workers: 1, InMemory: true}
 	outcomes := map[string]int{}
 	for seed := range effort.Size[uint64](25, 75, 300) {
-		p, err := FromText("m.murphi", grammar.Model(seed, grammar.Options{Varied: true, Careful: true})).Plan(Request{Prove: true})
+		p, err := FromText("m.murphi", grammar.Model(seed, grammar.Options{Varied: true, Careful: true})).Plan(request.Request{Prove: true})
 		if err != nil {
 			continue
 		}

@@ -31,10 +31,10 @@ func TestRumurAgreesOnOverlays(t *testing.T) {
 	}
 	for _, overlay := range overlays {
 		name := strings.TrimSuffix(path.Base(overlay), suffix)
-		req := Request{Faults: "crash=1", Params: map[string]string{"nodes": "3"}, Properties: []string{"no-stale-write", "grant-exclusion"}}
+		req := request.Request{Faults: "crash=1", Params: map[string]string{"nodes": "3"}, Properties: []string{"no-stale-write", "grant-exclusion"}}
 		if name != "redlock" {
 			name += "-fencing"
-			req = Request{Faults: "reap=1", Properties: []string{"no-stale-write", "fifo", "no-herd"}}
+			req = request.Request{Faults: "reap=1", Properties: []string{"no-stale-write", "fifo", "no-herd"}}
 		}
 		t.Run(name, func(t *testing.T) {
 			if name == "zkqueue-fencing" { // it takes as long as the others together

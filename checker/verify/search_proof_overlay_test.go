@@ -27,7 +27,7 @@ var queueLocks = []string{"zkqueue-fencing", "zkqueue-in-store", "etcd-fencing",
 // sampledQueueLocks has each spec and each guard once.
 var sampledQueueLocks = []string{"zkqueue-fencing", "etcd-in-store"}
 
-func proofPlan(t *testing.T, name string, req Request) *Plan {
+func proofPlan(t *testing.T, name string, req request.Request) *Plan {
 	t.Helper()
 	target, err := Library(name)
 	if err != nil {
@@ -121,12 +121,12 @@ func overlayDifference(t *testing.T, p *Plan, clients int) error {
 func TestOverlaysAgreeWithFourClients(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, name := range []string{"zkqueue-fencing", "etcd-fencing"} {
-		t.Run(name, func(t *testing.T) { compareOverlay(t, proofPlan(t, name, Request{Faults: "none"}), 4) })
+		t.Run(name, func(t *testing.T) { compareOverlay(t, proofPlan(t, name, request.Request{Faults: "none"}), 4) })
 	}
 	t.Run("planted bug", func(t *testing.T) {
 		effort.SkipBelow(t, effort.Exhaustive)
 		const guard = "hears(c) & entry_before(at[c].key) = 0 ==>"
-		p := patchedPlan(t, proofPlan(t, "etcd-fencing", Request{Faults: "none"}), "etcd.murphi", guard,
+		p := patchedPlan(t, proofPlan(t, "etcd-fencing", request.Request{Faults: "none"}), "etcd.murphi", guard,
 			"hears(c) & (entry_before(at[c].key) = 0 | entry_before(entry_before(entry_before(at[c].key))) != 0) ==>")
 		if overlayDifference(t, p, 4) == nil {
 			t.Error("a spec that skips a queue of three agrees with the restatement")
@@ -140,14 +140,14 @@ func TestOverlaysAgreeUnderEachFault(t *testing.T) {
 		t.Skip("single-threaded and slow; run it without -short")
 	}
 	for _, name := range effort.LargeRows(t, sampledQueueLocks, queueLocks) {
-		kinds := append([]string{"none", "default"}, proofPlan(t, name, Request{}).Model.FaultKinds()...)
+		kinds := append([]string{"none", "default"}, proofPlan(t, name, request.Request{}).Model.FaultKinds()...)
 		for _, faults := range effort.FewerRows(t, []string{"none", "reap"}, kinds) {
 			for clients := 1; clients <= 3; clients++ {
 				if clients == 3 && faults == "default" || !effort.Includes(t, effort.Exhaustive) && clients != 2 && faults != "crash" {
 					continue
 				}
 				t.Run(fmt.Sprintf("%s/%s/%d", name, faults, clients), func(t *testing.T) {
-					compareOverlay(t, proofPlan(t, name, Request{Faults: faults}), clients)
+					compareOverlay(t, proofPlan(t, name, request.Request{Faults: faults}), clients)
 				})
 			}
 		}
@@ -158,7 +158,7 @@ func TestOverlaysAgreeForEachParameter(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	compared := 0
 	for _, name := range []string{"zkqueue", "etcd"} {
-		for _, param := range murphi.Params(proofPlan(t, name, Request{}).Model) {
+		for _, param := range murphi.Params(proofPlan(t, name, request.Request{}).Model) {
 			if param.Flag != "workload" && !effort.Includes(t, effort.Exhaustive) {
 				continue
 			}
@@ -171,12 +171,12 @@ func TestOverlaysAgreeForEachParameter(t *testing.T) {
 					if strings.HasPrefix(value, "compare-") {
 						params["workload"] = "rmw"
 					}
-					p := proofPlan(t, name, Request{Faults: "partition,crash", Params: params, NoSymmetry: value == "token-owner"})
+					p := proofPlan(t, name, request.Request{Faults: "partition,crash", Params: params, NoSymmetry: value == "token-owner"})
 					if proof.Overlay(p.subject()) != "" {
 						compared++
 						t.Run("2", func(t *testing.T) { compareOverlay(t, p, 2) })
 						t.Run("3", func(t *testing.T) {
-							compareOverlay(t, proofPlan(t, name, Request{Faults: "none", Params: params, NoSymmetry: !p.Symmetry}), 3)
+							compareOverlay(t, proofPlan(t, name, request.Request{Faults: "none", Params: params, NoSymmetry: !p.Symmetry}), 3)
 						})
 					}
 				})
@@ -189,7 +189,7 @@ func TestOverlaysAgreeForEachParameter(t *testing.T) {
 }
 
 func TestOverlaysStayWithinTheirAssumptions(t *testing.T) {
-	for name, req := range map[string]Request{
+	for name, req := range map[string]request.Request{
 		"zkqueue-fencing":     {Variant: "no-recheck"},
 		"etcd-fencing":        {Params: map[string]string{"recheck": "NO"}},
 		"etcd-shared-session": {},
@@ -255,7 +255,7 @@ func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 	}
 	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.name + "/" + c.property }, "zkqueue-in-store/no-stale-write") {
 		t.Run(c.name+"/"+c.property, func(t *testing.T) {
-			p := proofPlan(t, c.name, Request{Faults: "reap", Properties: []string{c.property}})
+			p := proofPlan(t, c.name, request.Request{Faults: "reap", Properties: []string{c.property}})
 			if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != checker.Safe || r.Result.Proof.Model == "" {
 				t.Fatalf("the correct lock is not proved (error %v)", err)
 			}

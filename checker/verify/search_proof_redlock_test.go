@@ -88,7 +88,7 @@ func redlockPlan(t *testing.T, faults, settings string) *Plan {
 		flag, value, _ := strings.Cut(setting, "=")
 		params[flag] = value
 	}
-	return proofPlan(t, "redlock", Request{Faults: faults, Params: subject.Merged(map[string]string{"nodes": "1"}, params)})
+	return proofPlan(t, "redlock", request.Request{Faults: faults, Params: subject.Merged(map[string]string{"nodes": "1"}, params)})
 }
 
 func TestRedlockOverlayFollowsEveryRun(t *testing.T) {
@@ -142,7 +142,7 @@ func TestRedlockProofsAgreeWithThreeClients(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			req := Request{Faults: faults, Params: map[string]string{"nodes": "3", "clients": "3"}}
+			req := request.Request{Faults: faults, Params: map[string]string{"nodes": "3", "clients": "3"}}
 			req.First = true
 			exact := must(must(p.Target.Plan(req)).Search(t.Context())).Result
 			if (proved.Verdict == checker.Safe) != (exact.Verdict == checker.Safe) {

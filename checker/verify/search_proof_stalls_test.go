@@ -55,7 +55,7 @@ func TestNoProofWithoutStallsWhereDataIsLost(t *testing.T) {
 	for _, name := range names {
 		target, _ := Library(name)
 		for _, fault := range append([]string{"none"}, target.Peek().FaultKinds()...) {
-			p, err := target.Plan(Request{Faults: fault})
+			p, err := target.Plan(request.Request{Faults: fault})
 			if err != nil || p.Request.Timed || !vm.HasStalls(p.Model) {
 				continue
 			}
@@ -90,7 +90,7 @@ func TestNoProofWithoutStallsOfABugThatNeedsMoreClients(t *testing.T) {
 	const invariant = "no-stale-write"
 	target, _ := Library("zkqueue-fencing")
 	planFor := func(clients int) *Plan {
-		p, err := target.Plan(Request{Faults: "pause", Properties: []string{invariant}, Params: map[string]string{"clients": strconv.Itoa(clients)}})
+		p, err := target.Plan(request.Request{Faults: "pause", Properties: []string{invariant}, Params: map[string]string{"clients": strconv.Itoa(clients)}})
 		if err != nil {
 			t.Fatal(err)
 		}

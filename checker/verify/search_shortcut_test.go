@@ -33,11 +33,11 @@ func smallLateModel(t *testing.T, edits ...string) *Target {
 }
 
 // lateRequest tries the shortcut beyond 200 states.
-func lateRequest() Request {
-	return Request{Properties: []string{"no-stale-write"}, Shortcuts: true, Limits: request.Limits{SliceAfter: 100}}
+func lateRequest() request.Request {
+	return request.Request{Properties: []string{"no-stale-write"}, Shortcuts: true, Limits: request.Limits{SliceAfter: 100}}
 }
 
-func reportFor(t *testing.T, target *Target, req Request) *report.Report {
+func reportFor(t *testing.T, target *Target, req request.Request) *report.Report {
 	t.Helper()
 	p, err := target.Plan(req)
 	if err != nil {
@@ -51,7 +51,7 @@ func reportFor(t *testing.T, target *Target, req Request) *report.Report {
 }
 
 // checkBothWays compares a check with the same one without shortcuts, and reports whether it took one.
-func checkBothWays(t *testing.T, target *Target, req Request) bool {
+func checkBothWays(t *testing.T, target *Target, req request.Request) bool {
 	t.Helper()
 	req.Workers = 1
 	got := reportFor(t, target, req)
@@ -89,7 +89,7 @@ func TestShortcutChangesOnlyCounts(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		edits  []string
-		change func(*Request)
+		change func(*request.Request)
 		takes  bool
 	}{
 		"fewer stalls":               {edits: neverPaused(), takes: true},
@@ -104,14 +104,14 @@ func TestShortcutChangesOnlyCounts(t *testing.T) {
 		"a false alarm":              {edits: neverPaused(adding(`rule "Never" step = 39 & paused[0] ==> begin stale := true; end;`)...)},
 		"a late failure":             {edits: []string{"stale := BUG", `assert !paused[1] "paused"`}},
 		"a goal of that name":        {edits: []string{invariant, `liveness "no-stale-write" !stale;`, "stale := BUG", "stale := true"}},
-		"too few stalls":             {edits: []string{"0..11", "0..0"}, change: func(r *Request) { r.SliceAfter = 10 }},
-		"a lesser property":          {edits: adding(`invariant "other" step < 99;`), change: func(r *Request) { r.Properties = append(r.Properties, "other") }},
-		"no property is named":       {change: func(r *Request) { r.Properties = nil }},
-		"deadlocks":                  {change: func(r *Request) { r.Deadlock = new(checker.DeadlockStuck) }},
-		"a small search":             {change: func(r *Request) { r.SliceAfter = 1000 }},
-		"--strict":                   {change: func(r *Request) { r.Strict = true }},
-		"--max-states":               {change: func(r *Request) { r.MaxStates = 500 }},
-		"--max-depth":                {change: func(r *Request) { r.MaxDepth = new(35) }},
+		"too few stalls":             {edits: []string{"0..11", "0..0"}, change: func(r *request.Request) { r.SliceAfter = 10 }},
+		"a lesser property":          {edits: adding(`invariant "other" step < 99;`), change: func(r *request.Request) { r.Properties = append(r.Properties, "other") }},
+		"no property is named":       {change: func(r *request.Request) { r.Properties = nil }},
+		"deadlocks":                  {change: func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) }},
+		"a small search":             {change: func(r *request.Request) { r.SliceAfter = 1000 }},
+		"--strict":                   {change: func(r *request.Request) { r.Strict = true }},
+		"--max-states":               {change: func(r *request.Request) { r.MaxStates = 500 }},
+		"--max-depth":                {change: func(r *request.Request) { r.MaxDepth = new(35) }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			req := lateRequest()
@@ -202,7 +202,7 @@ func TestLibraryRequestsWithShortcuts(t *testing.T) {
 		random := rand.New(rand.NewPCG(183, seed))
 		pick := func(values ...string) string { return values[random.IntN(len(values))] }
 		target, _ := Library([]string{"zkqueue", "etcd", "ttl"}[seed%3])
-		req := Request{Properties: []string{"no-stale-write"}, Shortcuts: true, Limits: request.Limits{SliceAfter: 500}}
+		req := request.Request{Properties: []string{"no-stale-write"}, Shortcuts: true, Limits: request.Limits{SliceAfter: 500}}
 		req.Faults = "pause,delay," + pick("partition", "crash", "freeze", "failover", "clock-jump")
 		req.Params = map[string]string{"guard": "reject-lower"}
 		params := murphi.Params(target.Peek())

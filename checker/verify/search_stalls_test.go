@@ -52,7 +52,7 @@ func TestLibraryRequestsWithoutStalls(t *testing.T) {
 		target, _ := Library([]string{"zkqueue", "etcd", "zkqueue", "ttl", "chubby"}[seed%5])
 		kinds, params := target.Peek().FaultKinds(), murphi.Params(target.Peek())
 		random.Shuffle(len(kinds), func(i, j int) { kinds[i], kinds[j] = kinds[j], kinds[i] })
-		req := Request{Faults: strings.Join(kinds[:1+random.IntN(len(kinds))], ","), Params: map[string]string{"guard": "reject-lower"}}
+		req := request.Request{Faults: strings.Join(kinds[:1+random.IntN(len(kinds))], ","), Params: map[string]string{"guard": "reject-lower"}}
 		for range 3 {
 			if param := params[random.IntN(len(params))]; param.Values != nil {
 				req.Params[param.Flag] = param.Values[random.IntN(len(param.Values))]
@@ -87,7 +87,7 @@ func TestPlantedBugsSurviveWithoutStalls(t *testing.T) {
 		acceptsIf("exists d: client do d != c & body[d] = frozen end"),
 	} {
 		files := fstest.MapFS{"m.murphi": {Data: spec}, part: {Data: []byte(strings.Replace(string(steps), edit[0], edit[1], 1))}}
-		p, err := FromFS(files, "m.murphi").Plan(Request{Faults: "partition,freeze,renewal-stops", Fencing: true})
+		p, err := FromFS(files, "m.murphi").Plan(request.Request{Faults: "partition,freeze,renewal-stops", Fencing: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -101,12 +101,12 @@ func TestLesserHarmLeavesOnlyLostDataDecided(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	target, _ := Library("zkqueue-fencing")
 	for _, c := range []struct {
-		request Request
+		request request.Request
 		want    checker.Decision
 	}{
-		{Request{}, checker.Holds},
-		{Request{NoSymmetry: true}, checker.Undecided},
-		{Request{Limits: request.Limits{HarmStates: 1000}}, checker.Undecided},
+		{request.Request{}, checker.Holds},
+		{request.Request{NoSymmetry: true}, checker.Undecided},
+		{request.Request{Limits: request.Limits{HarmStates: 1000}}, checker.Undecided},
 	} {
 		c.request.Faults, c.request.Quick = "all", true
 		p, err := target.Plan(c.request)

@@ -27,7 +27,7 @@ type configDoubts struct {
 // Settle holds a request from [Target.Read] to the doubts about its files. It adds a gap for each that
 // could make a SAFE wrong. If another lock in the files surely fails, it returns the request for that
 // lock instead. [Target.Plan] does this itself.
-func Settle(req Request) Request {
+func Settle(req request.Request) request.Request {
 	unsettled := req.Unsettled
 	if unsettled == nil {
 		return req
@@ -39,7 +39,7 @@ func Settle(req Request) Request {
 // Resolve replaces a request's Config and ConfigFiles, and the product's own names and units in
 // its Params, by the model's flags. If the files leave a value in doubt, it runs the check with each.
 // [Target.Plan] does this itself.
-func (t *Target) Resolve(req Request) (Request, error) {
+func (t *Target) Resolve(req request.Request) (request.Request, error) {
 	req, err := t.Read(req)
 	if err != nil {
 		return req, err
@@ -48,13 +48,13 @@ func (t *Target) Resolve(req Request) (Request, error) {
 }
 
 // Settle implements [request.Settler].
-func (c *configDoubts) Settle(req Request) Request {
+func (c *configDoubts) Settle(req request.Request) request.Request {
 	req, open := c.settle(req)
 	return withGaps(req, open...)
 }
 
 // settle returns the request to run, and the doubts that remain for it.
-func (c *configDoubts) settle(req Request) (Request, []*options.Doubt) {
+func (c *configDoubts) settle(req request.Request) (request.Request, []*options.Doubt) {
 	req, open := c.withoutValues(req)
 	failing := c.failing(req)
 	if failing == nil {
@@ -87,7 +87,7 @@ type failure struct {
 	verdict checker.Verdict
 }
 
-func (c *configDoubts) failing(req Request) (all []failure) {
+func (c *configDoubts) failing(req request.Request) (all []failure) {
 	for i := range c.all {
 		if d := &c.all[i]; d.Flags != nil {
 			if verdict := c.target.verdictOf(c.withValues(req, d)); verdict != checker.Safe {
@@ -100,7 +100,7 @@ func (c *configDoubts) failing(req Request) (all []failure) {
 
 // withoutValues returns the doubts that have no values to check, and that affect a request. One that
 // affects only the takeover time of a figure goes into the request, and takes the place of that time.
-func (c *configDoubts) withoutValues(req Request) (_ Request, open []*options.Doubt) {
+func (c *configDoubts) withoutValues(req request.Request) (_ request.Request, open []*options.Doubt) {
 	p, err := c.target.planAgain(req, nil)
 	if err != nil { // the check reports it
 		return req, nil
@@ -149,7 +149,7 @@ func gapOf(d *options.Doubt) checker.Gap {
 	return checker.Gap{Kind: checker.GapConfig, Why: d.Why, Fix: d.Fix(), InSuite: d.FixInSuite()}
 }
 
-func withGaps(req Request, doubts ...*options.Doubt) Request {
+func withGaps(req request.Request, doubts ...*options.Doubt) request.Request {
 	for _, d := range doubts {
 		req.Gaps = append(slices.Clip(req.Gaps), gapOf(d))
 	}
@@ -176,7 +176,7 @@ func forFigures[T any](p *Plan, analyse func(*Plan) (*T, error)) (*T, error) {
 }
 
 // gatedPart returns the check of the properties that a gate requires even of an UNSAFE, if there are any.
-func (t *Target) gatedPart(req Request) (_ Request, exists bool) {
+func (t *Target) gatedPart(req request.Request) (_ request.Request, exists bool) {
 	if req.MustHold == nil && !req.MustKeepData {
 		return req, false
 	}
@@ -200,7 +200,7 @@ func (t *Target) gatedPart(req Request) (_ Request, exists bool) {
 
 // withValues returns req with the values of a doubt in place of those that were read. It
 // keeps what the caller has changed in other settings, as a table does for each cell.
-func (c *configDoubts) withValues(req Request, d *options.Doubt) Request {
+func (c *configDoubts) withValues(req request.Request, d *options.Doubt) request.Request {
 	req.Params = withChanges(req.Params, c.flags, d.Flags)
 	req.Params = withChanges(req.Params, c.loopOptions, d.LoopOptions) // where a table has them
 	req.LoopOptions = withChanges(req.LoopOptions, c.loopOptions, d.LoopOptions)
@@ -220,7 +220,7 @@ func withChanges(settings, before, after map[string]string) map[string]string {
 }
 
 // adopt returns the request for another lock, with the words that say which lock it is about.
-func (c *configDoubts) adopt(req Request, lock *options.Doubt) Request {
+func (c *configDoubts) adopt(req request.Request, lock *options.Doubt) request.Request {
 	req = c.withValues(req, lock)
 	req.Sources = lock.Sources
 
@@ -234,7 +234,7 @@ func (c *configDoubts) adopt(req Request, lock *options.Doubt) Request {
 }
 
 // verdictOf silently checks a request up to its first violation. Values that the product rejects count as UNSAFE.
-func (t *Target) verdictOf(req Request) checker.Verdict {
+func (t *Target) verdictOf(req request.Request) checker.Verdict {
 	req.Limits = request.Limits{Timeout: req.Timeout, Workers: req.Workers, Memory: req.Memory, MaxStates: req.MaxStates, First: true}
 	req.Progress = nil
 	req.Trusts = request.TrustRequest

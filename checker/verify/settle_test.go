@@ -15,7 +15,7 @@ import (
 )
 
 // doubts reports whether the plan of a request with some code has a gap about a name.
-func doubts(t *testing.T, product, name string, beside []string, req Request) bool {
+func doubts(t *testing.T, product, name string, beside []string, req request.Request) bool {
 	t.Helper()
 	target, err := Library(product)
 	if err != nil {
@@ -33,7 +33,7 @@ func doubts(t *testing.T, product, name string, beside []string, req Request) bo
 
 func TestUncoveredNameIsADoubtOnlyInTheChecksThatItAffects(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	checks := map[specs.Guarantee]Request{
+	checks := map[specs.Guarantee]request.Request{
 		specs.Safety:       {Pause: "1s"},
 		specs.Recovery:     {Faults: "partition", Properties: []string{"recoverable"}},
 		specs.TakeoverTime: {MaxFailover: "1h"},
@@ -62,7 +62,7 @@ func fencedPlan(t *testing.T) *Plan {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Plan(Request{Faults: "pause", Params: map[string]string{"guard": "reject-lower"}})
+	p, err := target.Plan(request.Request{Faults: "pause", Params: map[string]string{"guard": "reject-lower"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func TestEachOtherValueIsAGapInFigures(t *testing.T) {
 	otherValue := options.Doubt{Why: "it may be 5s", Flags: map[string]string{"ttl": "5s"}}
 	withoutValue := options.Doubt{Why: "it is about another guarantee"} // Settle has judged that one
 	p := fencedPlan(t)
-	p.unsettled = &Request{Unsettled: &configDoubts{all: []options.Doubt{otherValue, withoutValue, otherValue}}}
+	p.unsettled = &request.Request{Unsettled: &configDoubts{all: []options.Doubt{otherValue, withoutValue, otherValue}}}
 
 	gaps, err := forFigures(p, func(q *Plan) (*[]checker.Gap, error) { return &q.Request.Gaps, nil })
 	if err != nil || !slices.Equal(*gaps, []checker.Gap{gapOf(&otherValue)}) {

@@ -27,14 +27,14 @@ const shortSearch = 50
 
 // withOtherOutcomes returns a request for one outcome of [chosenOutcome], with a doubt for each of some
 // others. "loss" is the value of a second lock, and "loss?" one that the program may get.
-func withOtherOutcomes(target *Target, own, others string) Request {
+func withOtherOutcomes(target *Target, own, others string) request.Request {
 	read := map[string]string{"outcome": own}
 	doubts := &configDoubts{target: target, flags: read}
 	for _, other := range strings.Fields(others) {
 		value, isUncertain := strings.CutSuffix(other, "?")
 		doubts.all = append(doubts.all, options.Doubt{Why: other, Flags: map[string]string{"outcome": value}, IsCertain: !isUncertain})
 	}
-	return Request{Params: read, Unsettled: doubts, Limits: request.Limits{MaxStates: shortSearch}}
+	return request.Request{Params: read, Unsettled: doubts, Limits: request.Limits{MaxStates: shortSearch}}
 }
 
 func reasonsOf(gaps []checker.Gap) string {
@@ -46,9 +46,9 @@ func reasonsOf(gaps []checker.Gap) string {
 }
 
 func TestSettleChecksTheOtherValues(t *testing.T) {
-	noGate := func(*Request) {}
-	keepsData := func(r *Request) { r.MustKeepData = true }
-	mustHold := func(name string) Option { return func(r *Request) { r.MustHold = []string{name} } }
+	noGate := func(*request.Request) {}
+	keepsData := func(r *request.Request) { r.MustKeepData = true }
+	mustHold := func(name string) Option { return func(r *request.Request) { r.MustHold = []string{name} } }
 
 	target := FromText("test.murphi", chosenOutcome)
 	for name, c := range map[string]struct {
@@ -100,14 +100,14 @@ func TestPlanAndGateSeeTheSameDoubts(t *testing.T) {
 			t.Errorf("beside %q: %s with the doubts %v, want %s", c.others, verdict, doubts, c.want)
 		}
 	}
-	if doubts := target.Doubts(Request{}); doubts != nil {
+	if doubts := target.Doubts(request.Request{}); doubts != nil {
 		t.Errorf("a request without files has the doubts %v", doubts)
 	}
 }
 
 func TestResultAboutAnotherLockSaysSo(t *testing.T) {
 	other := options.Doubt{Why: "a.py:2: a second lock", Flags: map[string]string{"ttl": "5s"}, Sources: []report.Source{{File: "a.py", Line: 2}}}
-	req := new(configDoubts).adopt(Request{Origins: []string{"a.py:1", other.Echo()}}, &other)
+	req := new(configDoubts).adopt(request.Request{Origins: []string{"a.py:1", other.Echo()}}, &other)
 
 	want := []string{"a.py:2: a second lock; the result is about that lock, because it fails first: --ttl 5s", "a.py:1"}
 	if !slices.Equal(req.Origins, want) || len(req.Sources) != 1 {

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing/fstest"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject"
@@ -147,7 +148,7 @@ func (t *Target) TimedByDefault() bool { return t.Err() == nil && t.Peek().Head.
 
 // IgnoresOwnTimers reports whether a request leaves out the timers of a user's model. Its
 // safety may rest on them, whereas the library's models say in their guards what time ensures.
-func (t *Target) IgnoresOwnTimers(req *Request) bool {
+func (t *Target) IgnoresOwnTimers(req *request.Request) bool {
 	if t.Entry != nil || req.Prove || req.Fair {
 		return false
 	}
@@ -164,12 +165,12 @@ func (t *Target) IgnoresOwnTimers(req *Request) bool {
 
 // defaultsToTimed reports whether the model's declaration makes req a timed check. A proof and a
 // check of fairness are never timed.
-func (t *Target) defaultsToTimed(req *Request) bool {
+func (t *Target) defaultsToTimed(req *request.Request) bool {
 	return t.TimedByDefault() && !req.Untimed && !req.Prove && !req.Fair
 }
 
 // applyDefaultTiming sets Timed if --pause, --delay or the model implies it.
-func (t *Target) applyDefaultTiming(req *Request) {
+func (t *Target) applyDefaultTiming(req *request.Request) {
 	if subject.SingleFaults(req) != nil || t.defaultsToTimed(req) {
 		req.Timed = true
 	}

@@ -42,7 +42,7 @@ func (t *Target) NeedsProof(flag, value string) bool {
 }
 
 // AsksForProof reports whether a request has a number of clients for which [Target.NeedsProof].
-func (t *Target) AsksForProof(req *Request) bool {
+func (t *Target) AsksForProof(req *request.Request) bool {
 	lifted := *req
 	t.liftClients(&lifted)
 	return lifted.AnyClients != ""
@@ -58,7 +58,7 @@ func (t *Target) CheckParam(flag, value string) (problem, hint string) {
 }
 
 // mentionAnyClients gives an error about the number of clients the text of [Target.CheckParam].
-func (t *Target) mentionAnyClients(e *RequestError) *RequestError {
+func (t *Target) mentionAnyClients(e *request.RequestError) *request.RequestError {
 	problem, hint := t.CheckParam(e.Flag, e.Value)
 	if problem == "" || !t.NeedsProof(e.Flag, request.Any) {
 		return e
@@ -68,7 +68,7 @@ func (t *Target) mentionAnyClients(e *RequestError) *RequestError {
 
 // liftClients moves a number of clients that needs a proof from the parameters to AnyClients.
 // Such a request is planned with the default number, and package verdict then tries the proof.
-func (t *Target) liftClients(req *Request) {
+func (t *Target) liftClients(req *request.Request) {
 	if len(req.Params) == 0 || t.Err() != nil {
 		return
 	}
@@ -88,7 +88,7 @@ func (t *Target) liftClients(req *Request) {
 }
 
 // requestedClients returns the number that a request gives the parameter for the clients, or 0.
-func (t *Target) requestedClients(req *Request) int {
+func (t *Target) requestedClients(req *request.Request) int {
 	if len(req.Params) == 0 || t.Err() != nil {
 		return 0
 	}

@@ -57,7 +57,7 @@ func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
 
 // fires searches until it takes the fault, or has visited every state.
 func fires(t *testing.T, target *Target, kind string, params map[string]string) bool {
-	p, err := target.Plan(Request{Faults: kind, Params: params, Properties: []string{"no-run-time-error"}})
+	p, err := target.Plan(request.Request{Faults: kind, Params: params, Properties: []string{"no-run-time-error"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func TestCopiedSpec(t *testing.T) {
 	if err := errors.Join(target.Err(), os.Remove(file)); err != nil {
 		t.Fatal(err)
 	}
-	got, want := must(must(target.Plan(Request{})).Check(t.Context())), check(t, "ttl")
+	got, want := must(must(target.Plan(request.Request{})).Check(t.Context())), check(t, "ttl")
 	if !reflect.DeepEqual(got.Result, want.Result) || got.Model.SHA256 != want.Model.SHA256 {
 		t.Errorf("the copy gives %+v, the library %+v", got.Result, want.Result)
 	}

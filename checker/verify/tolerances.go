@@ -91,7 +91,7 @@ func (p *Plan) holdToRequirements(ctx context.Context, t *report.Tolerances) (*c
 	if err == nil {
 		r, err = check.Search(ctx)
 	}
-	if errors.As(err, new(*RequestError)) { // the model cannot answer it, but the figures are still of use
+	if errors.As(err, new(*request.RequestError)) { // the model cannot answer it, but the figures are still of use
 		return report.Undecided(phrase.OneLine(err.Error())), nil
 	}
 	if err != nil {

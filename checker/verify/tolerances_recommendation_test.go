@@ -21,7 +21,7 @@ import (
 func parseCommand(t *testing.T, command string, options ...verify.Option) *verify.Plan {
 	t.Helper()
 	words := strings.Fields(strings.ReplaceAll(command, "'", ""))
-	flags := func(r *verify.Request) {
+	flags := func(r *request.Request) {
 		for pair := range slices.Chunk(words[1:], 2) {
 			name := strings.TrimPrefix(pair[0], "--")
 			if i := slices.IndexFunc(request.Settings, func(s *request.Setting) bool { return s.Flag == name }); i < 0 {

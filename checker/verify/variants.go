@@ -39,7 +39,7 @@ func (p *Plan) AsTimed() (*Plan, error) {
 var errNoTimedProperty = errors.New("the requested properties are not checked in bounded time")
 
 // timedPlan plans a variation of p's request, without what a timed check cannot do.
-func (p *Plan) timedPlan(req Request) (*Plan, error) {
+func (p *Plan) timedPlan(req request.Request) (*Plan, error) {
 	req.Timed = true
 	req.Deadlock = nil
 	req.Outage = ""
@@ -60,7 +60,7 @@ func (p *Plan) timedPlan(req Request) (*Plan, error) {
 		return nil, errNoTimedProperty
 	}
 	q, err := p.planTimed(req)
-	if refused, ok := errors.AsType[*RequestError](err); ok && refused.Flag == "property" && slices.Contains(req.Properties, refused.Value) {
+	if refused, ok := errors.AsType[*request.RequestError](err); ok && refused.Flag == "property" && slices.Contains(req.Properties, refused.Value) {
 		// It has no timed form, like no-deadlock, but the other properties may.
 		req.Properties = slices.DeleteFunc(req.Properties, func(name string) bool { return name == refused.Value })
 		return p.timedPlan(req)

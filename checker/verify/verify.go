@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 )
 
 // Check checks a library protocol, a product or a model file, as
@@ -33,11 +34,11 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 
 // Plan is the second stage of a check: it applies a request to the target. Its error is a [*RequestError]
 // or a [*ModelError]. One about a value in a config file also wraps a [*report.SourceError].
-func (t *Target) Plan(req Request) (*Plan, error) { return t.plan(req, nil) }
+func (t *Target) Plan(req request.Request) (*Plan, error) { return t.plan(req, nil) }
 
 // plan is Plan. It first offers the resolved plan to reuse, if that is set, which reports
 // whether it supplied the model.
-func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
+func (t *Target) plan(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
 	t, read, err := t.prepare(req)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -44,13 +45,13 @@ func TestReleasedSpecWithItsOwnPart(t *testing.T) {
 // needsFencing checks that a pause breaks the lock, and that the absence of faults or else fencing saves it.
 func needsFencing(t *testing.T, part string, target *verify.Target) {
 	t.Helper()
-	unsafe, safe := verify.Request{Faults: "pause=1"}, verify.Request{Faults: "pause=1", Fencing: true}
+	unsafe, safe := request.Request{Faults: "pause=1"}, request.Request{Faults: "pause=1", Fencing: true}
 	if target.File == "redlock.murphi" { // it has no token
 		unsafe.Params = map[string]string{"nodes": "3"}
-		safe = verify.Request{Faults: "none", Params: unsafe.Params}
+		safe = request.Request{Faults: "none", Params: unsafe.Params}
 	}
 	unsafe.First = true
-	for want, request := range map[checker.Verdict]verify.Request{checker.Unsafe: unsafe, checker.Safe: safe} {
+	for want, request := range map[checker.Verdict]request.Request{checker.Unsafe: unsafe, checker.Safe: safe} {
 		p, err := target.Plan(request)
 		if err != nil {
 			t.Errorf("with %s: %v", part, err)
@@ -87,7 +88,7 @@ func TestResultNamesTheReleaseOfItsParts(t *testing.T) {
 	current, err := fs.ReadFile(specs.Files(), part)
 	noError(t, err)
 	broken := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, part: {Data: append(current, "const MINE: typo;"...)}}
-	_, err = verify.FromFS(broken, "mine.murphi").Plan(verify.Request{})
+	_, err = verify.FromFS(broken, "mine.murphi").Plan(request.Request{})
 	if err == nil || strings.Contains(err.Error(), "\n") || !strings.Contains(err.Error(), "typo") {
 		t.Errorf("got the error %v", err)
 	}

@@ -38,7 +38,7 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 			text, err := fs.ReadFile(archive, name)
 			noError(t, err)
 			stored := verify.FromText(name, string(text))
-			if _, err := stored.Plan(verify.Request{Faults: "all"}); err != nil {
+			if _, err := stored.Plan(request.Request{Faults: "all"}); err != nil {
 				t.Errorf("%s of %s: %v", name, release, err)
 			}
 
@@ -88,11 +88,11 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 	currentHelpers, err := fs.ReadFile(specs.Files(), helpers)
 	noError(t, err)
 
-	plain := verify.Request{Faults: "none"}
-	unchecked := verify.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
-	crashes := verify.Request{Faults: "crash=1", Params: unchecked.Params, Properties: []string{"grant-exclusion"}}
+	plain := request.Request{Faults: "none"}
+	unchecked := request.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
+	crashes := request.Request{Faults: "crash=1", Params: unchecked.Params, Properties: []string{"grant-exclusion"}}
 	// This is SAFE only if waiters reserve their numbers.
-	adopts := verify.Request{
+	adopts := request.Request{
 		Faults: "partition=1", Properties: []string{"no-stale-write"},
 		Params: map[string]string{"recheck": "no", "guard": "reject-lower", "lost": "timer-keeps-node"},
 	}
@@ -101,7 +101,7 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 		name, release string
 		appended      string // to the spec
 		part, text    string
-		request       verify.Request
+		request       request.Request
 		want          checker.Verdict
 	}{
 		{"edited dequeue", "0.9.0", "", moves, neverWakes, plain, checker.Unsafe},
@@ -146,10 +146,10 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 	asksAgain := map[string]string{"remove(c, mine);\n    reset(c);": "remove(c, mine);\n    at[c].phase := creating;"}
 	ownCover := strings.Replace(releasedText(t, "0.8.0", moves), "vacant := false;", `vacant := false; cover "mine" true;`, 1)
 
-	plain := verify.Request{Faults: "none"}
-	unchecked := verify.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
-	fenced := verify.Request{Faults: "pause=1", Params: map[string]string{"recheck": "no", "guard": "reject-lower"}}
-	randomTokens := verify.Request{
+	plain := request.Request{Faults: "none"}
+	unchecked := request.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
+	fenced := request.Request{Faults: "pause=1", Params: map[string]string{"recheck": "no", "guard": "reject-lower"}}
+	randomTokens := request.Request{
 		Faults: "none", Properties: []string{"tokens-increase"},
 		Params: map[string]string{"recheck": "no", "clients": "1", "token": "random"},
 	}
@@ -158,7 +158,7 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 		name, release string
 		edits         map[string]string
 		moves         string // the user's copy of that part, if any
-		request       verify.Request
+		request       request.Request
 		want          checker.Verdict
 	}{
 		{"late delete", "0.8.0", deletesInBackground, "", unchecked, checker.Safe},
@@ -266,7 +266,7 @@ func TestNewLibraryNamesDoNotStopAStoredModel(t *testing.T) {
 	noError(t, err)
 	noError(t, archive.Close())
 	check := func(own string) (states int64, warnings int) {
-		p, err := verify.FromText("mine.murphi", string(text)+own).Plan(verify.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
+		p, err := verify.FromText("mine.murphi", string(text)+own).Plan(request.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
 		noError(t, err)
 		p.Request.Trusts = request.TrustRequest
 		r, err := p.Check(t.Context())
@@ -306,7 +306,7 @@ func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
 		{map[string]string{"job-time": "12s", "max-pause": "10s", "workload": "rmw", "release": "blind"}, "no-wrong-release", checker.Safe},
 		{map[string]string{"job-time": "20s", "max-pause": "15s", "guard": "reject-lower", "shows": "present-token"}, "no-stale-write", checker.Unsafe},
 	} {
-		req := verify.Request{Timed: true, Faults: "pause=1", Params: c.params, Properties: []string{c.property}}
+		req := request.Request{Timed: true, Faults: "pause=1", Params: c.params, Properties: []string{c.property}}
 		p, err := verify.FromText("mine.murphi", string(text)).Plan(req)
 		noError(t, err)
 		p.Request.Trusts = request.TrustRequest

@@ -83,7 +83,7 @@ func ring() *gomodel.Model[count] {
 }
 
 func TestFairGraphThatDoesNotFitIsIncomplete(t *testing.T) {
-	littleMemory := func(r *verify.Request) { r.Memory = 16 << 20 }
+	littleMemory := func(r *request.Request) { r.Memory = 16 << 20 }
 	locktest.SafeModel(t, ring(), littleMemory)
 
 	r := check(t, ring(), littleMemory, verify.Fair())
@@ -102,7 +102,7 @@ func TestFairIsNeverSafeIfInterrupted(t *testing.T) {
 				cancel()
 			}
 		}
-		r, err := verify.CheckModel(ctx, polite(false), verify.Fair(), func(r *verify.Request) { r.Progress = cancelLater })
+		r, err := verify.CheckModel(ctx, polite(false), verify.Fair(), func(r *request.Request) { r.Progress = cancelLater })
 		cancel()
 		noError(t, err)
 		if verdict = r.Result.Verdict; verdict == checker.Safe {

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 	"lockcheck/out"
@@ -20,7 +21,7 @@ import (
 
 func always[S any](S) bool { return true }
 
-func workers(n int64) verify.Option { return func(r *verify.Request) { r.Workers = n } }
+func workers(n int64) verify.Option { return func(r *request.Request) { r.Workers = n } }
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -139,16 +140,16 @@ func TestInvalidRequests(t *testing.T) {
 		"Timed needs a Murphi model":      verify.Timed(),
 		"Params needs a Murphi model":     verify.Param("clients", 3),
 		"Invariants needs a Murphi model": verify.Invariant("true"),
-		"Prove needs a Murphi model":      func(r *verify.Request) { r.Prove = true },
-		"Fencing needs a Murphi model":    func(r *verify.Request) { r.Fencing = true },
-		"RunDir needs a Murphi model":     func(r *verify.Request) { r.RunDir = t.TempDir() },
+		"Prove needs a Murphi model":      func(r *request.Request) { r.Prove = true },
+		"Fencing needs a Murphi model":    func(r *request.Request) { r.Fencing = true },
+		"RunDir needs a Murphi model":     func(r *request.Request) { r.RunDir = t.TempDir() },
 		`unknown fault "crash"`:           verify.Faults("pause,crash"),
 		`unknown property "stale"`:        verify.Properties("stale"),
 		"must not be negative":            verify.MaxStates(-1),
 	} {
 		err := errorOf(t, lease(true), option)
 		wantError(t, err, want)
-		if _, ok := errors.AsType[*verify.RequestError](err); !ok {
+		if _, ok := errors.AsType[*request.RequestError](err); !ok {
 			t.Errorf("%s: got a %T", want, err)
 		}
 	}
@@ -176,7 +177,7 @@ func TestUnreachedConditionIsNotSafe(t *testing.T) {
 }
 
 func TestDeadlock(t *testing.T) {
-	r := locktest.UnsafeModel(t, counter(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) })
+	r := locktest.UnsafeModel(t, counter(), func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) })
 	wantText(t, r, out.TextOptions{}, "no-deadlock is violated after 100 steps")
 }
 
@@ -221,7 +222,7 @@ func TestStoppedSearchIsNotCalledComplete(t *testing.T) {
 	m := counter()
 	m.Invariant("zero", at(0))
 	wantText(t, check(t, m), out.TextOptions{}, "Search complete")
-	wantText(t, check(t, m, func(r *verify.Request) { r.First = true }), out.TextOptions{}, "Search stopped at a violation")
+	wantText(t, check(t, m, func(r *request.Request) { r.First = true }), out.TextOptions{}, "Search stopped at a violation")
 }
 
 func TestResultsSuggestNoCommandLine(t *testing.T) {
@@ -237,8 +238,8 @@ func TestResultsSuggestNoCommandLine(t *testing.T) {
 	commandLine := regexp.MustCompile(`\s--[a-z]+|lockcheck (check|graph) \S+`)
 	for i, r := range []*report.Report{
 		limited, check(t, idle), check(t, broken), check(t, lease(false)), check(t, lease(false), verify.Faults("none")),
-		check(t, broken, verify.Properties("bounded")), check(t, undecided, func(r *verify.Request) { r.First = true }),
-		check(t, counter(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }),
+		check(t, broken, verify.Properties("bounded")), check(t, undecided, func(r *request.Request) { r.First = true }),
+		check(t, counter(), func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) }),
 	} {
 		var text strings.Builder
 		noError(t, out.Text(&text, r, out.TextOptions{Brief: true}))

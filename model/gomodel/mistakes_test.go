@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 	"lockcheck/out"
@@ -115,7 +116,7 @@ func TestLargeStateIsRefused(t *testing.T) {
 
 	err := errorOfSize[[1016]byte](t, verify.Faults("crash=1"))
 	wantError(t, err, "with these budgets, the state takes 1,024 bytes, and the limit is 1,016")
-	if _, ok := errors.AsType[*verify.RequestError](err); !ok {
+	if _, ok := errors.AsType[*request.RequestError](err); !ok {
 		t.Errorf("got a %T", err)
 	}
 

@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 	"lockcheck/out"
@@ -103,7 +104,7 @@ func TestOptionalStepIsNoFault(t *testing.T) {
 
 func TestOptionalStepEndsNoDeadlock(t *testing.T) {
 	for _, mode := range []checker.Deadlock{checker.DeadlockStuck, checker.DeadlockStuttering} {
-		deadlock := func(r *verify.Request) { r.Deadlock = &mode }
+		deadlock := func(r *request.Request) { r.Deadlock = &mode }
 		m := counter()
 		m.Step("A", "A starts again", at(100), reset)
 		locktest.SafeModel(t, m, deadlock)

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
@@ -220,7 +221,7 @@ func TestStuckRunEndsWithItsState(t *testing.T) {
 
 	// The state is the one after the steps that follow the violation.
 	wantInBothTexts(t, check(t, waiter(false)), "Stuck at Released=true, Phase=2; the rest as at the start")
-	wantInBothTexts(t, check(t, counter(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }), "Stuck at N=100")
+	wantInBothTexts(t, check(t, counter(), func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) }), "Stuck at N=100")
 	wantNoText(t, check(t, lease(false)), "Stuck at")
 }
 

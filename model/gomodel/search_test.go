@@ -145,9 +145,9 @@ func TestPaddingNeverSplitsAState(t *testing.T) {
 func TestLimits(t *testing.T) {
 	for kind, limit := range map[string]verify.Option{
 		checker.LimitStates: verify.MaxStates(10),
-		checker.LimitDepth:  func(r *verify.Request) { r.MaxDepth = new(2) },
+		checker.LimitDepth:  func(r *request.Request) { r.MaxDepth = new(2) },
 		checker.LimitTime:   verify.Timeout(1),
-		checker.LimitMemory: func(r *verify.Request) { r.Memory, r.InMemory = 1<<20, true },
+		checker.LimitMemory: func(r *request.Request) { r.Memory, r.InMemory = 1<<20, true },
 	} {
 		if r := check(t, referenceLease(4), limit).Result; r.Verdict != checker.Incomplete || r.Limit.Kind != kind {
 			t.Errorf("%s: %s at limit %v", kind, r.Verdict, r.Limit)
@@ -155,7 +155,7 @@ func TestLimits(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	r, err := verify.CheckModel(ctx, referenceLease(4), func(r *verify.Request) { r.Progress = func(request.Progress) { cancel() } })
+	r, err := verify.CheckModel(ctx, referenceLease(4), func(r *request.Request) { r.Progress = func(request.Progress) { cancel() } })
 	if noError(t, err); r.Result.Verdict != checker.Incomplete {
 		t.Errorf("a cancelled search is %s", r.Result.Verdict)
 	}
@@ -194,7 +194,7 @@ func TestCancelEndsALevelThatHasSpilled(t *testing.T) {
 		return true
 	})
 
-	r, err := verify.CheckModel(ctx, m, func(r *verify.Request) {
+	r, err := verify.CheckModel(ctx, m, func(r *request.Request) {
 		r.Memory = 1 << 20
 		r.Progress = func(request.Progress) { searching.Store(true) }
 	})
@@ -210,7 +210,7 @@ func TestCancelEndsALevelThatHasSpilled(t *testing.T) {
 // TestLimits shows that this search does not fit in its memory.
 func TestSpillsToDisk(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	r := locktest.SafeModel(t, referenceLease(4), func(r *verify.Request) { r.Memory = 1 << 20 }).Result
+	r := locktest.SafeModel(t, referenceLease(4), func(r *request.Request) { r.Memory = 1 << 20 }).Result
 	if r.States != 1_091_225 || r.Transitions != 5_612_700 {
 		t.Errorf("%d states and %d transitions", r.States, r.Transitions)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
@@ -78,7 +79,7 @@ func checksOf[S any](m *gomodel.Model[S]) []check {
 	return checks
 }
 
-func (c check) configure(req *verify.Request) {
+func (c check) configure(req *request.Request) {
 	req.Faults = c.fault
 	req.Properties = []string{c.property}
 	req.First = true
@@ -93,7 +94,7 @@ func violatedInGo[S any](t *testing.T, m *gomodel.Model[S], c check) bool {
 
 func violatedInLibrary(t *testing.T, target *verify.Target, params map[string]string, c check) bool {
 	t.Helper()
-	req := verify.Request{Params: params}
+	req := request.Request{Params: params}
 	c.configure(&req)
 	plan, err := target.Plan(req)
 	noError(t, err)

@@ -45,7 +45,7 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 		t.Run(protocol+"/"+kind, func(t *testing.T) {
 			got, err := verify.CheckModel(t.Context(), m, verify.Faults(kind), verify.Properties(properties...), withoutAdvice)
 			noError(t, err)
-			plan, err := target.Plan(verify.Request{Faults: kind, Params: params, Properties: properties, Limits: request.Limits{Selected: true}})
+			plan, err := target.Plan(request.Request{Faults: kind, Params: params, Properties: properties, Limits: request.Limits{Selected: true}})
 			noError(t, err)
 			want, err := plan.Search(t.Context())
 			noError(t, err)
@@ -63,7 +63,7 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 }
 
 // withoutAdvice checks a Go model as a table does, but still requires each Reachable.
-func withoutAdvice(req *verify.Request) {
+func withoutAdvice(req *request.Request) {
 	req.Headline = true
 	req.Strict = true
 }

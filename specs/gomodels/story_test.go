@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -54,7 +55,7 @@ func TestDefaultResultsTellTheLibrarysStory(t *testing.T) {
 		"zkqueue": locktest.UnsafeModel(t, gomodels.ZooKeeperQueue()),
 	} {
 		wantStory(t, inGo, headline+"All it takes is a client pause.", "A pauses", "B writes", "A writes, and storage accepts it [VIOLATION]")
-		wantStory(t, locktest.Unsafe(t, protocol, verify.Faults("pause"), func(r *verify.Request) { r.Headline = true }), headline+"The counterexample has a client pause.")
+		wantStory(t, locktest.Unsafe(t, protocol, verify.Faults("pause"), func(r *request.Request) { r.Headline = true }), headline+"The counterexample has a client pause.")
 
 		for _, step := range inGo.Violation().Trace.Steps {
 			for _, change := range step.Changes {

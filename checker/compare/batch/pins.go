@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -101,7 +102,7 @@ func (g *pinGroup) findPlaces(ctx context.Context) ([]report.Occurrence, error) 
 		return nil, err
 	}
 
-	var requests []verify.Request
+	var requests []request.Request
 	for _, i := range g.members {
 		requests = append(requests, g.checks[i].Request)
 	}

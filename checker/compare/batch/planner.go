@@ -62,7 +62,7 @@ func command(c *suite.Check) string {
 
 // pinnedCommand returns a command that gives the values as flags, if the pins make the check read
 // its files otherwise than "lockcheck check" would. If not, it returns "".
-func pinnedCommand(c *suite.Check, t *verify.Target, resolved verify.Request) string {
+func pinnedCommand(c *suite.Check, t *verify.Target, resolved request.Request) string {
 	if !slices.ContainsFunc(c.Request.ConfigFiles, func(f request.ConfigFile) bool { return len(f.Pins) > 0 }) {
 		return ""
 	}

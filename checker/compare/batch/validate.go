@@ -101,7 +101,7 @@ func validateSelectors(c *suite.Check, t *verify.Target) (errs suite.ErrorList) 
 // causedByFiles reports whether an error comes from the config files of a check, and not from
 // the suite.
 func causedByFiles(c *suite.Check, t *verify.Target, err error) bool {
-	e, ok := errors.AsType[*verify.RequestError](err)
+	e, ok := errors.AsType[*request.RequestError](err)
 	if !ok || c.Request.ConfigFiles == nil {
 		return false
 	} else if e.Flag == "config" || errors.As(err, new(*report.SourceError)) {
@@ -153,7 +153,7 @@ func validateValues(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 		if t.NeedsProof(s.Name, s.Text) {
 			continue
 		}
-		req, err := t.Resolve(verify.Request{Params: map[string]string{s.Name: s.Text}})
+		req, err := t.Resolve(request.Request{Params: map[string]string{s.Name: s.Text}})
 		if err != nil {
 			errs = append(errs, errorAt(s.At, err.Error()))
 		} else if problem, hint := t.CheckParam(s.Name, s.Text); problem != "" && req.Params[s.Name] == s.Text {
@@ -172,7 +172,7 @@ func locate(c *suite.Check, err error) *suite.Error {
 			}
 		}
 	}
-	if e, ok := errors.AsType[*verify.RequestError](err); ok {
+	if e, ok := errors.AsType[*request.RequestError](err); ok {
 		for _, f := range c.Settings {
 			if f.Name == e.Flag && (f.Name != "property" || f.Text == e.Value) {
 				return errorAt(cmp.Or(f.KeyAt, f.At), suiteText(c, err))

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 // verdictsOf returns the verdict of each cell, row by row, with a "!" if it does not pass.
@@ -25,27 +25,27 @@ func verdictsOf(table *Table) string {
 }
 
 func TestCellsAnswerTheQuestion(t *testing.T) {
-	shortPause := verify.Request{Pause: "5s", Params: params{"ttl": "30s"}}
-	withDelay := func(faults string) verify.Request {
-		return verify.Request{Pause: "5s", Faults: faults, Params: params{"ttl": "30s", "job-time": "1s", "max-delay": "2s"}}
+	shortPause := request.Request{Pause: "5s", Params: params{"ttl": "30s"}}
+	withDelay := func(faults string) request.Request {
+		return request.Request{Pause: "5s", Faults: faults, Params: params{"ttl": "30s", "job-time": "1s", "max-delay": "2s"}}
 	}
 	for _, c := range []struct {
 		name, locks, expect string
-		request             verify.Request
+		request             request.Request
 		want                string
 	}{
-		{"a fault that the model lacks", "k8s-lease-fencing", "", verify.Request{Faults: "pause,failover"}, "safe incomplete!"},
-		{"a weakened fault", "etcd-recheck", "safe", verify.Request{Faults: "pause"}, "incomplete!"},
-		{"a fault without a budget", "ttl", "safe", verify.Request{Faults: "pause=0"}, "incomplete!"},
+		{"a fault that the model lacks", "k8s-lease-fencing", "", request.Request{Faults: "pause,failover"}, "safe incomplete!"},
+		{"a weakened fault", "etcd-recheck", "safe", request.Request{Faults: "pause"}, "incomplete!"},
+		{"a fault without a budget", "ttl", "safe", request.Request{Faults: "pause=0"}, "incomplete!"},
 		{"a flag that no cell uses", "redis", "", withDelay(""), "incomplete!"},
 		{"a flag that one cell uses", "redis", "", withDelay("delay=1"), "safe safe safe"},
-		{"a lesser harm", "liquibase", "", verify.Request{Faults: "crash"}, "unsafe"},
-		{"a lesser harm beside an unused flag", "liquibase", "", verify.Request{Faults: "crash", Params: params{"reads": "fenced"}}, "unsafe!"},
+		{"a lesser harm", "liquibase", "", request.Request{Faults: "crash"}, "unsafe"},
+		{"a lesser harm beside an unused flag", "liquibase", "", request.Request{Faults: "crash", Params: params{"reads": "fenced"}}, "unsafe!"},
 		{"the default job", "redis", "", shortPause, "incomplete!"},
 		{"the default job in a gate", "redis", report.NoDataLoss, shortPause, "incomplete!"},
-		{"a third client", "zkqueue-no-recheck", "safe", verify.Request{Faults: "crash"}, "unsafe!"},
-		{"a stuck lock", "liquibase", "safe", verify.Request{Faults: "crash", Timed: true}, "unsafe!"},
-		{"a stuck lock keeps its data", "liquibase", report.NoDataLoss, verify.Request{Faults: "crash", Timed: true}, "unsafe"},
+		{"a third client", "zkqueue-no-recheck", "safe", request.Request{Faults: "crash"}, "unsafe!"},
+		{"a stuck lock", "liquibase", "safe", request.Request{Faults: "crash", Timed: true}, "unsafe!"},
+		{"a stuck lock keeps its data", "liquibase", report.NoDataLoss, request.Request{Faults: "crash", Timed: true}, "unsafe"},
 	} {
 		table, _ := runTable(t, Request{Protocols: strings.Fields(c.locks), Expect: c.expect, Request: c.request})
 		if got := verdictsOf(table); got != c.want {
@@ -55,7 +55,7 @@ func TestCellsAnswerTheQuestion(t *testing.T) {
 }
 
 func TestOnlyAGateTriesDefaultsBesideLostData(t *testing.T) {
-	req := verify.Request{Pause: "5s", Faults: "failover=1", Params: params{"ttl": "30s"}}
+	req := request.Request{Pause: "5s", Faults: "failover=1", Params: params{"ttl": "30s"}}
 	for expect, want := range map[string]string{"": "safe", report.NoDataLoss: "incomplete"} {
 		table, _ := runTable(t, Request{Protocols: []string{"redis"}, Expect: expect, Request: req})
 		if got := table.Rows[0].Cell("pause=1").Verdict; got != want {
@@ -85,7 +85,7 @@ func TestGateOnDataCoversFencedReads(t *testing.T) {
 		{intact, report.NoDataLoss, "", true, true},
 		{intact, report.NoDataLoss, "", false, true},
 	} {
-		req := verify.Request{Faults: "pause", Fencing: true, Params: params{"clients": "2"}}
+		req := request.Request{Faults: "pause", Fencing: true, Params: params{"clients": "2"}}
 		if c.workload != "" {
 			req.Params["workload"] = c.workload
 		}

@@ -5,24 +5,23 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 func TestTableWithoutAnExpectationFollowsItsResult(t *testing.T) {
 	const accept = " To only report, add --expect any."
 	for _, c := range []struct {
 		protocol, expect string
-		req              verify.Request
+		req              request.Request
 		differ, open     int
 		line             string
 	}{
-		{"ttl", "", verify.Request{Faults: "none,pause"}, 1, 0, "FAILED: data can be lost in 1 of 2 cells." + accept},
-		{"ttl", report.AnyResult, verify.Request{Faults: "pause"}, 0, 0, ""},
-		{"ttl-fencing", "", verify.Request{Faults: "duplicate"}, 0, 0, ""}, // it only repeats a write
-		{"cron-lock", "", verify.Request{Faults: "none"}, 1, 0, "FAILED: a lock is UNSAFE in the only cell." + accept},
-		{"ttl", "", verify.Request{Faults: "pause", Params: params{"clients": "1"}}, 0, 1, accept},
-		{"ttl", report.AnyResult, verify.Request{Faults: "pause", Params: params{"clients": "1"}}, 0, 0, ""},
-		{"ttl", report.AnyResult, verify.Request{Faults: "pause", Limits: request.Limits{MaxStates: 5}}, 0, 1, "states was reached (5)."},
+		{"ttl", "", request.Request{Faults: "none,pause"}, 1, 0, "FAILED: data can be lost in 1 of 2 cells." + accept},
+		{"ttl", report.AnyResult, request.Request{Faults: "pause"}, 0, 0, ""},
+		{"ttl-fencing", "", request.Request{Faults: "duplicate"}, 0, 0, ""}, // it only repeats a write
+		{"cron-lock", "", request.Request{Faults: "none"}, 1, 0, "FAILED: a lock is UNSAFE in the only cell." + accept},
+		{"ttl", "", request.Request{Faults: "pause", Params: params{"clients": "1"}}, 0, 1, accept},
+		{"ttl", report.AnyResult, request.Request{Faults: "pause", Params: params{"clients": "1"}}, 0, 0, ""},
+		{"ttl", report.AnyResult, request.Request{Faults: "pause", Limits: request.Limits{MaxStates: 5}}, 0, 1, "states was reached (5)."},
 	} {
 		table, b := runTable(t, Request{Protocols: []string{c.protocol}, Expect: c.expect, Request: c.req})
 		tally := b.Comparison.Tally()
@@ -33,7 +32,7 @@ func TestTableWithoutAnExpectationFollowsItsResult(t *testing.T) {
 }
 
 func TestTableOfTheLibraryOnlyReports(t *testing.T) {
-	table := layOut(t, Request{Request: verify.Request{Faults: "none"}})
+	table := layOut(t, Request{Request: request.Request{Faults: "none"}})
 	if got := table.Suite.Checks[0].Expect.Text; got != report.AnyResult {
 		t.Errorf("its cells expect %q", got)
 	}

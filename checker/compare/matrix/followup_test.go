@@ -7,13 +7,14 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
 // conclude returns the row of one protocol, with all that its conclusion rests on.
-func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
+func conclude(t *testing.T, name string, req request.Request) *report.MatrixRow {
 	t.Helper()
 	table := decide(t, Request{Protocols: []string{name}, Request: req})
 	b := batch.New(&table.Suite, batch.Options{})
@@ -47,12 +48,12 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		reading := verify.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}}
+		reading := request.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}}
 		if _, err := target.Plan(reading); err != nil {
 			t.Logf("%s has no job with fenced reads: %v", name, err)
 			continue
 		}
-		writes := conclude(t, name, verify.Request{})
+		writes := conclude(t, name, request.Request{})
 		if writes.Advice == nil || writes.Advice.Fix == nil || writes.Advice.Fix.Flags != "--fencing" {
 			continue
 		}
@@ -87,7 +88,7 @@ func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {
 	if err := table.AddAdvice(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := table.Rows[0].Advice, conclude(t, "ttl", verify.Request{}).Advice; got.Fix == nil || !reflect.DeepEqual(got, want) {
+	if got, want := table.Rows[0].Advice, conclude(t, "ttl", request.Request{}).Advice; got.Fix == nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, but with new models %+v", got, want)
 	}
 }

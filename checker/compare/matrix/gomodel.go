@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 // A goModel is the model of a column that has no [verify.Target]. It has no parameters and no
@@ -24,7 +23,7 @@ type goModel struct {
 
 // openGoModel validates a model and the table's settings, by checking only the start states.
 // That refuses every setting which needs Murphi, so no other code here meets one in a Go column.
-func openGoModel(name string, check suite.GoModel, req verify.Request) (*column, error) {
+func openGoModel(name string, check suite.GoModel, req request.Request) (*column, error) {
 	req.Faults = "all"
 	request.SetCell(&req, true)
 	req.MaxDepth = new(0)

@@ -9,12 +9,12 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 // goTable returns a table of a Go model named "go", which has these faults and is safe.
 func goTable(faults string, kinds ...string) Request {
-	check := func(context.Context, verify.Request) (*report.Report, error) {
+	check := func(context.Context, request.Request) (*report.Report, error) {
 		r := safeResult().Report
 		r.GoModel = true
 		r.Model.File = "lock_test.go"
@@ -53,7 +53,7 @@ func TestGoModelWithoutACellCannotBeGated(t *testing.T) {
 
 func TestGoModelThatCannotBeAColumn(t *testing.T) {
 	invalid := goTable("")
-	invalid.GoModels["go"] = func(context.Context, verify.Request) (*report.Report, error) {
+	invalid.GoModels["go"] = func(context.Context, request.Request) (*report.Report, error) {
 		return nil, errors.New("no start state")
 	}
 	clash := tableOf("", "ttl", "TTL")

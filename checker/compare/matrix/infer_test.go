@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 // The cell with all faults needs no search if fewer faults lose data, unless a flag is to blame.
@@ -19,7 +19,7 @@ func TestCellInheritsLostDataUnlessAFlagCausesAViolation(t *testing.T) {
 		{"release", "blind", "--release blind"},
 		{"renewal", "unchecked", "--renewal unchecked"}, // a duplicate loses data whatever the flag
 	} {
-		req := verify.Request{Faults: "pause,duplicate", Params: map[string]string{tt.flag: tt.value}}
+		req := request.Request{Faults: "pause,duplicate", Params: map[string]string{tt.flag: tt.value}}
 		table := layOut(t, Request{Protocols: []string{"ttl"}, Request: req})
 		if err := table.Run(t.Context(), batch.New(&table.Suite, batch.Options{Infer: true}), func(int) {}); err != nil {
 			t.Fatal(err)
@@ -61,7 +61,7 @@ func TestSettingThatNeedsTwoFaultsIsNotCalledIgnored(t *testing.T) {
 	}
 
 	for flag, matters := range map[string]bool{"retry": true, "unused": false} {
-		req := verify.Request{Faults: "pause,crash", Params: map[string]string{flag: "true"}}
+		req := request.Request{Faults: "pause,crash", Params: map[string]string{flag: "true"}}
 		table := layOut(t, Request{Protocols: []string{"two.murphi"}, Request: req})
 		if err := table.Run(t.Context(), batch.New(&table.Suite, batch.Options{Infer: true}), func(int) {}); err != nil {
 			t.Fatal(err)

@@ -20,7 +20,7 @@ func demandOf(table *Table, target *column) verify.Demand {
 
 func TestHowMuchATableWantsDecided(t *testing.T) {
 	mine, inGo, library := rowOf("m").column, &column{goModel: &goModel{}}, columnOf(t, "lease")
-	limited := verify.Request{Timed: true, Limits: request.Limits{MaxStates: 7}}
+	limited := request.Request{Timed: true, Limits: request.Limits{MaxStates: 7}}
 	compared := Request{Baseline: true, Stored: &report.Baseline{}}
 	for name, tt := range map[string]struct {
 		req          Request

@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/specs"
 )
 
@@ -43,7 +43,7 @@ func TestCellsOfOtherJobsStateTheirFlags(t *testing.T) {
 
 func TestJobThatReadsHasAllFaultsOfItsTable(t *testing.T) {
 	for faults, want := range map[string]string{"": "all", "pause,crash": "pause,crash", "none,pause": "pause"} {
-		table := layOut(t, Request{Protocols: []string{starterFile(t)}, Baseline: true, Request: verify.Request{Faults: faults}})
+		table := layOut(t, Request{Protocols: []string{starterFile(t)}, Baseline: true, Request: request.Request{Faults: faults}})
 		reading := table.Suite.Checks[len(table.Suite.Checks)-1].Request
 		if reading.Params["workload"] != "rmw" || reading.Faults != want {
 			t.Errorf("with --faults %q, the last check has %v and the faults %q", faults, reading.Params, reading.Faults)
@@ -63,7 +63,7 @@ func TestOnlyASafeThatNeedsTheDefaultJobIsMarked(t *testing.T) {
 		{"ttl-fencing", "ttl", "45s", params{"ttl": "30s"}, false},               // fencing withstands any job
 		{"pg-advisory", "ttl", "45s", params{"ttl": "30s"}, false},               // so does a lock without a lease
 	} {
-		table := decide(t, Request{Protocols: []string{c.first, c.second}, Request: verify.Request{Pause: c.pause, Params: c.params}})
+		table := decide(t, Request{Protocols: []string{c.first, c.second}, Request: request.Request{Pause: c.pause, Params: c.params}})
 		if err := table.tryLongJobs(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {
 			t.Fatal(err)
 		}
@@ -75,7 +75,7 @@ func TestOnlyASafeThatNeedsTheDefaultJobIsMarked(t *testing.T) {
 
 // Advice repeats a cell's request, so it would be about a job that the user did not ask for.
 func TestTryingALongJobLeavesTheCellsAsTheyWere(t *testing.T) {
-	table := decide(t, Request{Protocols: []string{"ttl", "zkqueue"}, Request: verify.Request{Pause: "25s", Params: map[string]string{"ttl": "30s"}}})
+	table := decide(t, Request{Protocols: []string{"ttl", "zkqueue"}, Request: request.Request{Pause: "25s", Params: map[string]string{"ttl": "30s"}}})
 	ttl := table.rows[0]
 	if err := table.tryLongJobs(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {
 		t.Fatal(err)
@@ -102,8 +102,8 @@ func TestWhenATableHasACellForSlowWork(t *testing.T) {
 	}{
 		"a whole untimed table": {works, Request{}, true, false},
 		"listed faults":         {works, tableOf("pause"), false, false},
-		"a timed table":         {works, Request{Request: verify.Request{Timed: true}}, false, false},
-		"the work is given":     {works, Request{Request: verify.Request{Params: params{"work": "1s"}}}, false, false},
+		"a timed table":         {works, Request{Request: request.Request{Timed: true}}, false, false},
+		"the work is given":     {works, Request{Request: request.Request{Params: params{"work": "1s"}}}, false, false},
 		"no work":               {modelFile(t, "idle", withLease), Request{}, false, false},
 		"no lease":              {modelFile(t, "endless", withWork), Request{}, false, false},
 		"the model refuses it":  {modelFile(t, "strict", withLease+withWork+"--! requires WORK < TTL \"it must fit\"\n"), Request{}, false, false},
@@ -123,7 +123,7 @@ func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
 	t.Chdir(t.TempDir())
 	mine := modelFile(t, "mine", withJobs+withReads, "pause")
 	other := modelFile(t, "other", withJobs, "crash")
-	storing := func(given params) Request { return Request{Baseline: true, Request: verify.Request{Params: given}} }
+	storing := func(given params) Request { return Request{Baseline: true, Request: request.Request{Params: given}} }
 	newer := &report.Baseline{Checks: []report.BaselineCheck{{Name: rowOf(mine).CheckName(report.ReadingWork)}}}
 	const fenced, plain = "--faults all --workload rmw --reads fenced", "--faults all --workload rmw"
 	for name, c := range map[string]struct {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/model/effort"
 )
 
@@ -14,21 +14,21 @@ func TestWhichRowsATimedTableHas(t *testing.T) {
 	bare := modelFile(t, "bare", "", "pause", "crash")
 	leased := modelFile(t, "leased", withLease+withPause, "pause", "crash")
 	timers := modelFile(t, "timers", withTimers+withLease+withPause, "pause", "crash")
-	both := verify.Request{Faults: "pause,crash"}
+	both := request.Request{Faults: "pause,crash"}
 	for name, c := range map[string]struct {
 		protocol, expect string
-		req              verify.Request
+		req              request.Request
 		last, note       string // last describes the row's last cell
 	}{
 		"untimed":                 {leased, "", both, "pause,crash with 2 subsets", ""},
-		"timed":                   {leased, "", verify.Request{Faults: both.Faults, Timed: true}, "pause,crash with 0 subsets, timed", "Checked with --timing bounded."},
+		"timed":                   {leased, "", request.Request{Faults: both.Faults, Timed: true}, "pause,crash with 0 subsets, timed", "Checked with --timing bounded."},
 		"timed by default":        {timers, "", both, "pause,crash with 0 subsets", "because it is timed by default"},
-		"that default is off":     {timers, "", verify.Request{Faults: both.Faults, Untimed: true}, "pause,crash with 2 subsets", "Checked with --timing any."},
-		"that default is asked":   {timers, "", verify.Request{Pause: "5s"}, "pause=1 with 0 subsets, timed", "Timed: a pause"},
-		"no durations":            {bare, "", verify.Request{Pause: "5s"}, "", "A timed check does not apply to bare.murphi"},
-		"no durations in a gate":  {bare, "safe", verify.Request{Pause: "5s"}, "pause with 0 subsets, of any length", "checked with faults of any length"},
-		"no length is asked for":  {bare, "safe", verify.Request{Faults: "crash=1", Timed: true}, "crash=1 with 0 subsets", "checked with faults of any length"},
-		"a fault is switched off": {bare, "safe", verify.Request{Faults: "crash=0", Pause: "5s"}, "crash=0,pause with 0 subsets, of any length", "checked with faults of any length"},
+		"that default is off":     {timers, "", request.Request{Faults: both.Faults, Untimed: true}, "pause,crash with 2 subsets", "Checked with --timing any."},
+		"that default is asked":   {timers, "", request.Request{Pause: "5s"}, "pause=1 with 0 subsets, timed", "Timed: a pause"},
+		"no durations":            {bare, "", request.Request{Pause: "5s"}, "", "A timed check does not apply to bare.murphi"},
+		"no durations in a gate":  {bare, "safe", request.Request{Pause: "5s"}, "pause with 0 subsets, of any length", "checked with faults of any length"},
+		"no length is asked for":  {bare, "safe", request.Request{Faults: "crash=1", Timed: true}, "crash=1 with 0 subsets", "checked with faults of any length"},
+		"a fault is switched off": {bare, "safe", request.Request{Faults: "crash=0", Pause: "5s"}, "crash=0,pause with 0 subsets, of any length", "checked with faults of any length"},
 	} {
 		table := layOut(t, Request{Protocols: []string{c.protocol}, Expect: c.expect, Request: c.req})
 		last := ""
@@ -155,16 +155,16 @@ func TestLibraryWithoutThePropertyIsAnError(t *testing.T) {
 func TestLibraryLeavesOutARowThatCannotAnswer(t *testing.T) {
 	for _, c := range []struct {
 		protocol, guard string
-		req             verify.Request
+		req             request.Request
 		want            string
 	}{
-		{"ttl", "seal", verify.Request{}, ""},
-		{"ttl", "compare-version", verify.Request{}, "rmw"},
-		{"ttl", "", verify.Request{Properties: []string{"nonsense"}}, "nonsense"},
-		{"ttl", "", verify.Request{Properties: []string{"nonsense"}, Params: params{"writes": "2"}}, "nonsense"},
-		{"ttl", "", verify.Request{Properties: []string{"nonsense"}, Params: params{"nodes": "3"}}, "nonsense"},
-		{"lease", "", verify.Request{Timed: true}, "lease has no durations"},
-		{"lease", "", verify.Request{Faults: "pause"}, "lease does not model pause"},
+		{"ttl", "seal", request.Request{}, ""},
+		{"ttl", "compare-version", request.Request{}, "rmw"},
+		{"ttl", "", request.Request{Properties: []string{"nonsense"}}, "nonsense"},
+		{"ttl", "", request.Request{Properties: []string{"nonsense"}, Params: params{"writes": "2"}}, "nonsense"},
+		{"ttl", "", request.Request{Properties: []string{"nonsense"}, Params: params{"nodes": "3"}}, "nonsense"},
+		{"lease", "", request.Request{Timed: true}, "lease has no durations"},
+		{"lease", "", request.Request{Faults: "pause"}, "lease does not model pause"},
 	} {
 		table := &Table{req: Request{Request: c.req}}
 		var err error

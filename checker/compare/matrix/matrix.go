@@ -47,7 +47,7 @@ type Request struct {
 
 	// Each cell has these settings, as far as they apply to its protocol. For Faults
 	// see parseFaults; Outage and MaxFailover are for [Requirements].
-	verify.Request
+	request.Request
 }
 
 // smallCluster is the number of nodes unless Request.Full is set. With 5, a few
@@ -76,7 +76,7 @@ type column struct {
 	params   map[string]string // those of the request that apply
 	skipped  []setting         // those that do not
 	refusal  error             // about a number that is out of its range
-	resolved verify.Request    // has the caveats and sources of the product's options, and their other values
+	resolved request.Request   // has the caveats and sources of the product's options, and their other values
 
 	addsFencing bool // params has its guard from --fencing
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/compare/batch"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -108,7 +108,7 @@ func TestFaultSets(t *testing.T) {
 		"Pause=1, crash": "ttl:pause=1 ttl:crash ttl:pause=1,crash lease:crash lease:crash",
 	} {
 		var got []string
-		for _, c := range layOut(t, Request{Protocols: []string{"ttl", "lease", "TTL"}, Request: verify.Request{Faults: list}}).Suite.Checks {
+		for _, c := range layOut(t, Request{Protocols: []string{"ttl", "lease", "TTL"}, Request: request.Request{Faults: list}}).Suite.Checks {
 			got = append(got, c.Protocol.Text+":"+c.Request.Faults)
 		}
 		if strings.Join(got, " ") != want {
@@ -159,7 +159,7 @@ func TestCombinedFaultsNameTheMostSevereViolation(t *testing.T) {
 	}
 	for _, infer := range []bool{false, true} {
 		for faults, want := range map[string]string{"": "severe", "loss,pause,crash": "severe", "none,loss,crash": "minor"} {
-			table := layOut(t, Request{Protocols: []string{file}, Request: verify.Request{Faults: faults}})
+			table := layOut(t, Request{Protocols: []string{file}, Request: request.Request{Faults: faults}})
 			b := batch.New(&table.Suite, batch.Options{Infer: infer, Jobs: 4})
 			if err := table.Run(t.Context(), b, func(int) {}); err != nil {
 				t.Fatal(err)

@@ -3,10 +3,11 @@ package matrix
 import (
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
-func planOf(t *testing.T, target *column, req verify.Request) *verify.Plan {
+func planOf(t *testing.T, target *column, req request.Request) *verify.Plan {
 	t.Helper()
 	plan, err := target.Plan(req)
 	if err != nil {
@@ -26,12 +27,12 @@ func TestSkippedSettingIsAGapUnlessThePlanCoversIt(t *testing.T) {
 	ttl, fenced := columnOf(t, "ttl"), columnOf(t, "ttl-fencing")
 	noLease, anyJob, noDurations := columnOf(t, "pg-advisory"), columnOf(t, "zkqueue"), columnOf(t, "lease")
 
-	untimed, inTime := verify.Request{}, verify.Request{Timed: true, Faults: "pause"}
-	reading := verify.Request{Params: params{"workload": "rmw"}}
+	untimed, inTime := request.Request{}, request.Request{Timed: true, Faults: "pause"}
+	reading := request.Request{Params: params{"workload": "rmw"}}
 	table := &Table{columns: []*column{bare, leased}}
 	for _, c := range []struct {
 		target  *column
-		req     verify.Request
+		req     request.Request
 		skipped setting
 		want    string // "timing" is a gap that pauses of any length can close
 	}{
@@ -49,7 +50,7 @@ func TestSkippedSettingIsAGapUnlessThePlanCoversIt(t *testing.T) {
 		{fenced, untimed, setting{"write-timeout", "1s"}, ""},
 		{fenced, reading, setting{"write-timeout", "1s"}, "gap"},
 		{ttl, untimed, setting{"write-timeout", "1s"}, "gap"},
-		{starter, verify.Request{Fencing: true}, setting{"write-timeout", "1s"}, "gap"},
+		{starter, request.Request{Fencing: true}, setting{"write-timeout", "1s"}, "gap"},
 
 		{ttl, inTime, setting{"hold", "overruns"}, "timing"},
 		{anyJob, inTime, setting{"hold", "overruns"}, ""},
@@ -95,7 +96,7 @@ func TestWriteTimeoutMattersWithoutADelayIfARoundTripTakesAsLong(t *testing.T) {
 		{"1s", "ttl/3", true},
 		{"ttl/3", "1h", true},
 	} {
-		table := namedTable(Request{Request: verify.Request{Params: params{"travel": c.travel}}})
+		table := namedTable(Request{Request: request.Request{Params: params{"travel": c.travel}}})
 		if got := table.latencyReaches(c.timeout); got != c.want {
 			t.Errorf("%+v: got %t", c, got)
 		}
@@ -127,7 +128,7 @@ func TestRowDescribesItsJob(t *testing.T) {
 		{modelFile(t, "m", ""), nil, job{}}, // nothing says what its job is
 	} {
 		r := rowIn(columnOf(t, c.protocol))
-		r.describeJob(planOf(t, r.column, verify.Request{Params: c.params}))
+		r.describeJob(planOf(t, r.column, request.Request{Params: c.params}))
 		if got := (job{r.Workload, r.ReadingFlags}); got != c.want {
 			t.Errorf("%+v: got %+v", c, got)
 		}

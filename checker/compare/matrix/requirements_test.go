@@ -3,7 +3,7 @@ package matrix
 import (
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 func TestRequirementsAreOneCheckForEachProduct(t *testing.T) {
@@ -13,15 +13,15 @@ func TestRequirementsAreOneCheckForEachProduct(t *testing.T) {
 
 	const gap = "--writes 2 is not modelled"
 	for _, c := range []struct {
-		req       verify.Request
+		req       request.Request
 		listed    bool
 		uncovered string
 	}{
-		{verify.Request{}, false, ""}, // the job does not matter to availability
-		{verify.Request{Timed: true}, false, gap},
-		{verify.Request{Pause: "1s"}, false, gap},
-		{verify.Request{Faults: "all"}, false, gap},
-		{verify.Request{Faults: "crash"}, true, gap},
+		{request.Request{}, false, ""}, // the job does not matter to availability
+		{request.Request{Timed: true}, false, gap},
+		{request.Request{Pause: "1s"}, false, gap},
+		{request.Request{Faults: "all"}, false, gap},
+		{request.Request{Faults: "crash"}, true, gap},
 	} {
 		c.req.MaxFailover = "1m"
 		c.req.Params = params{"writes": "2"}

@@ -12,7 +12,6 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -93,7 +92,7 @@ func (t *Table) applyParam(s setting) error {
 func (c *column) setParam(flag, value string) (isDuration bool, err error) {
 	durationFlag, isOption := c.Option(flag)
 	if isOption {
-		resolved, err := c.Resolve(verify.Request{Params: map[string]string{flag: value}})
+		resolved, err := c.Resolve(request.Request{Params: map[string]string{flag: value}})
 		if err != nil {
 			return false, invalidValue{err}
 		}
@@ -145,7 +144,7 @@ func (c *column) rejectParam(flag string, cause error) error {
 
 // enableFencing adds the parameters that --fencing stands for in the column's model.
 func (c *column) enableFencing() error {
-	plan, err := c.Plan(verify.Request{Params: c.params, Fencing: true})
+	plan, err := c.Plan(request.Request{Params: c.params, Fencing: true})
 	if err != nil {
 		return err
 	}
@@ -176,13 +175,13 @@ func (t *Table) refusesLease(target *column) error {
 	}
 
 	// --ttl has become the model's own flag. It is to blame if the plan fails only with that flag.
-	_, leaseErr := target.Plan(verify.Request{Params: target.params})
+	_, leaseErr := target.Plan(request.Request{Params: target.params})
 	if leaseErr == nil {
 		return nil
 	}
 	withoutLease := maps.Clone(target.params)
 	delete(withoutLease, leaseFlag)
-	if _, err := target.Plan(verify.Request{Params: withoutLease}); err != nil {
+	if _, err := target.Plan(request.Request{Params: withoutLease}); err != nil {
 		return nil // planning the row reports this error
 	}
 
@@ -198,7 +197,7 @@ func (c *column) takesAsRequirement(flag string) bool {
 	if flag != "outage" && flag != "max-failover" {
 		return false
 	}
-	_, err := c.Plan(verify.Request{Outage: "1s"})
+	_, err := c.Plan(request.Request{Outage: "1s"})
 	return err == nil
 }
 
@@ -209,7 +208,7 @@ func (t *Table) resolveOptions() error {
 		if target.goModel != nil {
 			continue
 		}
-		resolved, err := target.Read(verify.Request{
+		resolved, err := target.Read(request.Request{
 			Params:      target.params,
 			ConfigFiles: t.req.ConfigFiles,
 			MaxFailover: t.req.MaxFailover,

@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 func TestSettingAppliesWhereAModelHasIt(t *testing.T) {
@@ -36,7 +35,7 @@ func TestSettingAppliesWhereAModelHasIt(t *testing.T) {
 		{[]string{bare}, setting{"clients", "2"}, "", "applies to none of the protocols", false},
 		{[]string{bare, leased}, setting{"ttl", "soon"}, "", "leased.murphi: ", false},
 	} {
-		table := namedTable(Request{Request: verify.Request{Params: params{c.setting.flag: c.setting.value}}})
+		table := namedTable(Request{Request: request.Request{Params: params{c.setting.flag: c.setting.value}}})
 		for _, name := range c.protocols {
 			table.columns = append(table.columns, columnOf(t, name))
 		}
@@ -72,15 +71,15 @@ func TestFencingBecomesTheGuardOfEachLockThatHasOne(t *testing.T) {
 
 func TestNotesStateTheFlagsOfTheWholeTable(t *testing.T) {
 	for _, c := range []struct {
-		req  verify.Request
+		req  request.Request
 		want string
 	}{
-		{verify.Request{}, ""},
-		{verify.Request{Untimed: true}, "--timing any."},
-		{verify.Request{Timed: true, Faults: "crash"}, "--timing bounded."},
-		{verify.Request{Timed: true, Pause: "5s", Faults: "pause=1"}, ""}, // --pause implies it
-		{verify.Request{Timed: true, Pause: "5s", Faults: "crash,pause=1"}, "--timing bounded."},
-		{verify.Request{ConfigFiles: []request.ConfigFile{{Name: "a.yaml"}}}, "--config a.yaml."},
+		{request.Request{}, ""},
+		{request.Request{Untimed: true}, "--timing any."},
+		{request.Request{Timed: true, Faults: "crash"}, "--timing bounded."},
+		{request.Request{Timed: true, Pause: "5s", Faults: "pause=1"}, ""}, // --pause implies it
+		{request.Request{Timed: true, Pause: "5s", Faults: "crash,pause=1"}, "--timing bounded."},
+		{request.Request{ConfigFiles: []request.ConfigFile{{Name: "a.yaml"}}}, "--config a.yaml."},
 	} {
 		table := namedTable(Request{Request: c.req})
 		table.noteOtherFlags()
@@ -135,7 +134,7 @@ func TestNoteSaysWhatTheDurationsDidInAnUntimedTable(t *testing.T) {
 		"the lock is safe":       {false, ttl, rowIn(plain, cellOf("pause", inZones(safeResult()))), ""},
 		"the table is timed too": {true, ttl, rowIn(plain, cellOf("pause", inZones(lostData()))), ""},
 	} {
-		table := namedTable(Request{Request: verify.Request{Timed: c.timed}}, c.row)
+		table := namedTable(Request{Request: request.Request{Timed: c.timed}}, c.row)
 		table.durations = c.durations
 		table.noteDurations()
 		if got := strings.Join(table.Notes, "\n"); got != c.want {
@@ -149,13 +148,13 @@ func TestDurationIsNotCalledIgnoredIfAnUntimedCheckUsesIt(t *testing.T) {
 	config := []request.ConfigFile{{Name: "lock.yaml", Text: []byte("ttl: 20s\n")}}
 	for _, c := range []struct {
 		protocol string
-		req      verify.Request
+		req      request.Request
 		ignored  []string
 	}{
-		{"ttl", verify.Request{Params: params{"travel": "1s"}}, []string{"travel"}},
-		{"ttl", verify.Request{Params: params{"travel": "1s", "work": "1m"}}, []string{"travel"}}, // the work outlasts the lease
-		{modelFile(t, "timers", withTimers+withLease), verify.Request{Params: params{"ttl": "1s"}}, nil},
-		{modelFile(t, "plain", withLease), verify.Request{ConfigFiles: config}, []string{"config"}},
+		{"ttl", request.Request{Params: params{"travel": "1s"}}, []string{"travel"}},
+		{"ttl", request.Request{Params: params{"travel": "1s", "work": "1m"}}, []string{"travel"}}, // the work outlasts the lease
+		{modelFile(t, "timers", withTimers+withLease), request.Request{Params: params{"ttl": "1s"}}, nil},
+		{modelFile(t, "plain", withLease), request.Request{ConfigFiles: config}, []string{"config"}},
 	} {
 		c.req.Faults = "none"
 		if got := layOut(t, Request{Protocols: []string{c.protocol}, Request: c.req}).durations; !slices.Equal(got, c.ignored) {

@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/model/effort"
 )
 
@@ -41,7 +41,7 @@ func pursuedRace(ctx context.Context, t *testing.T, faults string) *cell {
 	c := cellOf(faults, undecidedHarm())
 	file := writeModel(t, "race", raceModel)
 	c.request.Protocol.Text = "./" + file
-	c.request.Request = verify.Request{Faults: faults, Timed: true}
+	c.request.Request = request.Request{Faults: faults, Timed: true}
 	c.Why = ""
 
 	table := namedTable(withShortcuts())
@@ -52,7 +52,7 @@ func pursuedRace(ctx context.Context, t *testing.T, faults string) *cell {
 	return c
 }
 
-func withShortcuts() Request { return Request{Request: verify.Request{Shortcuts: true}} }
+func withShortcuts() Request { return Request{Request: request.Request{Shortcuts: true}} }
 
 func TestCellShowsTheShortestSingleFault(t *testing.T) {
 	t.Chdir(t.TempDir())

@@ -4,18 +4,18 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 func TestSizedFaultRecordsTheRowsThatItReplaces(t *testing.T) {
 	for _, c := range []struct {
-		req  verify.Request
+		req  request.Request
 		want string
 	}{
-		{verify.Request{Pause: "5s"}, "--pause: freeze crash delay loss duplicate partition clock-jump reap restart"},
-		{verify.Request{Delay: "1s", ClockJump: "1s"}, "--delay --clock-jump: pause freeze crash loss duplicate partition reap restart"},
-		{verify.Request{Pause: "5s", Faults: "crash"}, ": "}, // the user chose the rows
-		{verify.Request{Timed: true}, ": "},
+		{request.Request{Pause: "5s"}, "--pause: freeze crash delay loss duplicate partition clock-jump reap restart"},
+		{request.Request{Delay: "1s", ClockJump: "1s"}, "--delay --clock-jump: pause freeze crash loss duplicate partition reap restart"},
+		{request.Request{Pause: "5s", Faults: "crash"}, ": "}, // the user chose the rows
+		{request.Request{Timed: true}, ": "},
 	} {
 		table := layOut(t, Request{Protocols: []string{"redlock"}, Request: c.req})
 		if got := strings.Join(table.SizeFlags, " ") + ": " + strings.Join(table.DroppedFaults, " "); got != c.want {
@@ -55,7 +55,7 @@ func TestSizeReachesOnlyCellsWithItsFault(t *testing.T) {
 }
 
 func TestNoteGivesTheSizeOfEachFault(t *testing.T) {
-	table := namedTable(Request{Request: verify.Request{Pause: "5s", ClockJump: "1s"}})
+	table := namedTable(Request{Request: request.Request{Pause: "5s", ClockJump: "1s"}})
 	table.addSingleFaults()
 	if got := strings.Join(table.Notes, " "); got != "Timed: a pause lasts at most 5s. Timed: a clock jumps by at most 1s." {
 		t.Errorf("got %q", got)

@@ -7,7 +7,7 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 func TestGateWithoutACellOfAUsersModelDoesNotPass(t *testing.T) {
@@ -26,13 +26,13 @@ func TestGateWithoutACellOfAUsersModelDoesNotPass(t *testing.T) {
 	}
 
 	for _, c := range []struct {
-		request verify.Request
+		request request.Request
 		cure    string // empty if the gate passes
 	}{
-		{verify.Request{Pause: "5s", Params: params{"job-time": "1s"}}, "it has no durations. Give it some"},
-		{verify.Request{Faults: "reap"}, "add one of its own to --faults: pause, crash"},
-		{verify.Request{Faults: "restart"}, ""}, // its cell is n/a
-		{verify.Request{Faults: "reap,crash"}, ""},
+		{request.Request{Pause: "5s", Params: params{"job-time": "1s"}}, "it has no durations. Give it some"},
+		{request.Request{Faults: "reap"}, "add one of its own to --faults: pause, crash"},
+		{request.Request{Faults: "restart"}, ""}, // its cell is n/a
+		{request.Request{Faults: "reap,crash"}, ""},
 	} {
 		req := Request{Protocols: []string{"two.murphi", "ttl"}, Request: c.request}
 		if _, checks := run(req); c.cure != "" && checks.Tally().Open+checks.Tally().Differ == 0 {
@@ -93,7 +93,7 @@ func TestGateKnowsWhetherAnUpdateWouldMakeItPass(t *testing.T) {
 		}
 		return table, b.Comparison
 	}
-	old, checks := run(Request{Protocols: []string{"ttl"}, Request: verify.Request{Faults: "crash"}, Baseline: true})
+	old, checks := run(Request{Protocols: []string{"ttl"}, Request: request.Request{Faults: "crash"}, Baseline: true})
 	stored, err := report.BaselineOfTable(&old.Matrix, checks)
 	if err != nil {
 		t.Fatal(err)
@@ -104,7 +104,7 @@ func TestGateKnowsWhetherAnUpdateWouldMakeItPass(t *testing.T) {
 		limit  int64
 		fails  bool
 	}{{"", 0, false}, {"unsafe", 0, false}, {report.NoDataLoss, 0, true}, {"", 5, true}} {
-		req := Request{Protocols: []string{"ttl"}, Request: verify.Request{Faults: "pause"}, Baseline: true, Stored: stored, Expect: c.expect}
+		req := Request{Protocols: []string{"ttl"}, Request: request.Request{Faults: "pause"}, Baseline: true, Stored: stored, Expect: c.expect}
 		req.MaxStates = c.limit
 		if table, _ := run(req); table.Gate.Passes() || table.Gate.FailsAfterUpdate != c.fails {
 			t.Errorf("%+v: got %+v", c, table.Gate)

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker/engine"
 	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/vm"
 )
@@ -16,13 +17,13 @@ import (
 func BenchmarkCrossCheck(b *testing.B) {
 	for _, c := range []struct {
 		name    string
-		request verify.Request
+		request request.Request
 	}{
-		{"ttl-fencing", verify.Request{}},
-		{"zkqueue-fencing", verify.Request{}},
-		{"redlock", verify.Request{Faults: "none"}},
+		{"ttl-fencing", request.Request{}},
+		{"zkqueue-fencing", request.Request{}},
+		{"redlock", request.Request{Faults: "none"}},
 		{"etcd-fencing", verify.NewRequest(verify.Param("clients", 3))},
-		{"../../../specs/lease.murphi", verify.Request{NoSymmetry: true, NoRanks: true, Params: map[string]string{"clients": "3", "rounds": "6"}}},
+		{"../../../specs/lease.murphi", request.Request{NoSymmetry: true, NoRanks: true, Params: map[string]string{"clients": "3", "rounds": "6"}}},
 	} {
 		target, err := verify.Open(c.name)
 		if err != nil {

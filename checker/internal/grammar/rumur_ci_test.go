@@ -13,7 +13,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 // TestRumurAgrees compares verdicts and, since Rumur stops at a violation, the numbers
@@ -33,7 +32,7 @@ func TestRumurAgrees(t *testing.T) {
 	}
 	eachSeed(t, 20, "safe", func(seed uint64) string {
 		text := strings.ReplaceAll(Model(seed, Options{Portable: true}), "--!", "--")
-		_, res := check(t, text, verify.Request{NoSymmetry: true, Limits: request.Limits{MaxStates: 5000, First: true}})
+		_, res := check(t, text, request.Request{NoSymmetry: true, Limits: request.Limits{MaxStates: 5000, First: true}})
 		if res == nil || res.Verdict == checker.Incomplete {
 			return "invalid or too large"
 		}

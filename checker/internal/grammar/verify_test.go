@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
@@ -17,7 +18,7 @@ import (
 )
 
 // check returns a nil result for a model that is invalid.
-func check(t *testing.T, text string, req verify.Request) (*verify.Plan, *checker.Result) {
+func check(t *testing.T, text string, req request.Request) (*verify.Plan, *checker.Result) {
 	req.Workers, req.InMemory, req.Deadlock = 1, true, new(checker.DeadlockOff)
 	p, err := verify.FromText("m.murphi", text).Plan(req)
 	if err != nil {
@@ -44,7 +45,7 @@ func TestProofsAgree(t *testing.T) {
 			return "refuted or invalid"
 		}
 		for n := 1; n <= 4 && (res.Verdict == checker.Safe || n <= res.Proof.Clients); n++ {
-			p, err := verify.FromText("m.murphi", sized(n)).Plan(verify.Request{})
+			p, err := verify.FromText("m.murphi", sized(n)).Plan(request.Request{})
 			if err != nil {
 				t.Fatalf("%v\n%s", err, sized(n))
 			}
@@ -130,7 +131,7 @@ func violatesLeadsTo(p *verify.Plan, g *interpreter.Graph) bool {
 // An export has no annotations, so its guards must say that no goal relies on an optional rule.
 func TestExportsKeepLiveness(t *testing.T) {
 	verdict := func(text string) (*verify.Plan, checker.Verdict) {
-		p, res := check(t, text, verify.Request{})
+		p, res := check(t, text, request.Request{})
 		if res == nil {
 			t.Fatalf("invalid model:\n%s", text)
 		}
@@ -169,10 +170,10 @@ func TestLassosExistOverNumbers(t *testing.T) {
 			text += fmt.Sprintf("\nrule t <= top & t %s %s ==> %s := t; end;", pick(g, "<", "<", ">", "!="), pick(g, "x", "y"), pick(g, "x", "y"))
 		}
 		text += "end;\n--! leads-to x = 0 | y = top\ncover top != 0;"
-		if _, res := check(t, text, verify.Request{Fair: true}); leadsTo(res) != checker.Violated {
+		if _, res := check(t, text, request.Request{Fair: true}); leadsTo(res) != checker.Violated {
 			return "no lasso"
 		}
-		if _, res := check(t, text, verify.Request{Fair: true, NoRanks: true}); leadsTo(res) != checker.Violated {
+		if _, res := check(t, text, request.Request{Fair: true, NoRanks: true}); leadsTo(res) != checker.Violated {
 			t.Errorf("seed %d: the lasso exists only over ranks\n%s", seed, text)
 		}
 		return "compared"

@@ -11,6 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/locksim"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
@@ -61,7 +62,7 @@ func (p product) plan(t *testing.T, faults string, property locksim.Property, ti
 	t.Helper()
 	target, err := verify.Open(p.entry)
 	noError(t, err)
-	r := verify.Request{Params: maps.Clone(p.params), Faults: faults, Properties: []string{string(property)}, Timed: timed}
+	r := request.Request{Params: maps.Clone(p.params), Faults: faults, Properties: []string{string(property)}, Timed: timed}
 	maps.Copy(r.Params, more)
 	plan, err := target.Plan(r)
 	noError(t, err)

@@ -17,7 +17,7 @@ func TestStoredBytesAreOfTheCountedStates(t *testing.T) {
 	}
 
 	var counted, last int64
-	var req verify.Request
+	var req request.Request
 	req.Workers = 1
 	req.Progress = func(s request.Progress) {
 		if s.Phase != checker.PhaseSearch {

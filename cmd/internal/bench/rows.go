@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/specs"
 )
 
@@ -20,7 +20,7 @@ type workload struct {
 // check says what is checked.
 type check struct {
 	Protocol string
-	verify.Request
+	request.Request
 }
 
 // references are the sizes of the reference system. Independent checkers found
@@ -61,7 +61,7 @@ func allRows() ([]workload, error) {
 		}
 		rows = append(rows, workload{
 			name:  name,
-			check: check{"lease", verify.Request{Params: map[string]string{"clients": r.clients, "rounds": r.rounds}, NoSymmetry: !r.symmetry, NoRanks: true}},
+			check: check{"lease", request.Request{Params: map[string]string{"clients": r.clients, "rounds": r.rounds}, NoSymmetry: !r.symmetry, NoRanks: true}},
 			known: specs.Expect{Verdict: "safe", States: r.states, Transitions: r.transitions, Depth: r.depth},
 			long:  r.long,
 		})
@@ -78,7 +78,7 @@ func allRows() ([]workload, error) {
 		x := slices.MaxFunc(m.Rows, func(a, b specs.Expect) int { return cmp.Compare(a.States, b.States) })
 		rows = append(rows, workload{
 			name:  m.Name,
-			check: check{m.Name, verify.Request{Faults: x.Faults, Params: x.Params, Properties: x.Properties}},
+			check: check{m.Name, request.Request{Faults: x.Faults, Params: x.Params, Properties: x.Properties}},
 			known: x,
 			long:  x.States < minLarge || x.States > maxQuick,
 		})

@@ -54,7 +54,7 @@ func settingOf(flag string) *request.Setting {
 	return nil
 }
 
-func (d draw) request() (r verify.Request) {
+func (d draw) request() (r request.Request) {
 	for flag, value := range d.flags {
 		if s := settingOf(flag); s != nil {
 			_ = s.Set(&r, value)

@@ -42,7 +42,7 @@ func TestBriefSafeIsPlain(t *testing.T) {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)
-			req := verify.Request{Limits: request.Limits{Quick: true}}
+			req := request.Request{Limits: request.Limits{Quick: true}}
 			if e.Verdict != "safe" {
 				req.Pause = "1s"
 				req.Trusts = request.TrustDefaults
@@ -106,7 +106,7 @@ func TestEveryStandardFaultIsDescribed(t *testing.T) {
 func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 	for _, name := range effort.FewerRows(t, []string{"redis"}, []string{"redis", "patroni", "pg-advisory", "sqs", "etcd-go"}) {
 		target, _ := verify.Library(name)
-		p, err := target.Plan(verify.Request{Timed: true})
+		p, err := target.Plan(request.Request{Timed: true})
 		if err != nil {
 			t.Fatal(err)
 		}

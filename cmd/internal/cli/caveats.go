@@ -12,16 +12,12 @@ import (
 	"lockcheck/out"
 )
 
-// addCaveatFlags declares --fail-on and --json-version on the commands that take them.
-func (a *app) addCaveatFlags(root *cobra.Command) {
+// addFailOnFlag declares --fail-on on the commands that take it.
+func (a *app) addFailOnFlag(root *cobra.Command) {
 	for _, cmd := range root.Commands() {
-		gates := slices.Contains([]string{"check", "prove", "compare", "threshold"}, cmd.Name())
-		if gates || cmd.Name() == "init" {
+		if slices.Contains([]string{"check", "prove", "compare", "threshold", "init"}, cmd.Name()) {
 			cmd.Flags().Var(failOnValue{&a.failOn}, "fail-on", "exit 3 if a SAFE has a caveat of one of these kinds: all, or a list of "+strings.Join(failOnNames(), ", "))
 			fixedValues(cmd, "fail-on", append(failOnNames(), "all")...)
-		}
-		if gates || slices.Contains([]string{"explain", "map", "simulate", "replay", "schema"}, cmd.Name()) {
-			addJSONVersionFlag(cmd)
 		}
 	}
 }

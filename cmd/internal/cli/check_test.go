@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
@@ -27,7 +28,7 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 	for _, e := range sampleEntries(t, 4, entries, "ttl", "redisson", "zkqueue-fencing") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
-			args, req := []string{"check", e.Name, "--format", "json"}, verify.Request{}
+			args, req := []string{"check", e.Name, "--format", "json"}, request.Request{}
 			req.Quick = true
 			if !effort.Includes(t, effort.Exhaustive) {
 				args, req.MaxStates = append(args, "--max-states", "500"), 500

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
@@ -29,7 +30,7 @@ type checkWork struct {
 }
 
 // workFor returns the work that the outputs of a request need.
-func workFor(o checkOutputs, r verify.Request) checkWork {
+func workFor(o checkOutputs, r request.Request) checkWork {
 	var work checkWork
 	needsWholeSearch := false
 	written := o.formats()

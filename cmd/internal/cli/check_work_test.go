@@ -3,6 +3,7 @@ package cli
 import (
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -12,7 +13,7 @@ func TestWorkForOutputs(t *testing.T) {
 		work    = checkWork
 		details = verify.Details
 	)
-	var plain, named, added, checkpointed, allShortest, next verify.Request
+	var plain, named, added, checkpointed, allShortest, next request.Request
 	named.Properties = []string{"no-stale-write"}
 	added.Invariants = []string{"x < 2"}
 	checkpointed.RunDir = "run"
@@ -24,7 +25,7 @@ func TestWorkForOutputs(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		outputs outputs
-		request verify.Request
+		request request.Request
 		want    work
 	}{
 		{"text", outputs{format: "text"}, plain, work{quick: true, details: advice}},

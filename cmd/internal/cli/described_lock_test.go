@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -136,7 +137,7 @@ func TestOnlyTheUsersOwnSettingTurnsOnAFeature(t *testing.T) {
 		t.Errorf("Terraform's lock has the takeover %s", got)
 	}
 
-	recorded, err := planOf(t, "ttl").Target.Plan(verify.Request{Params: map[string]string{"renew": "10s"}, Literal: true})
+	recorded, err := planOf(t, "ttl").Target.Plan(request.Request{Params: map[string]string{"renew": "10s"}, Literal: true})
 	if err != nil || recorded.Settings.Params["renewal"] != "off" {
 		t.Errorf("a literal request renews, or has the error %v", err)
 	}

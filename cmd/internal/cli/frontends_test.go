@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/studio/engine"
@@ -45,7 +46,7 @@ func TestFrontEndsAgree(t *testing.T) {
 				t.Errorf("the result has no %s", c.detail)
 			}
 
-			r, err := verify.Check(t.Context(), "ttl", verify.Param("ttl", c.ttl), verify.Param("work", "0s"), verify.Faults("pause=1"), func(r *verify.Request) { r.Timed = c.timing == "bounded" })
+			r, err := verify.Check(t.Context(), "ttl", verify.Param("ttl", c.ttl), verify.Param("work", "0s"), verify.Faults("pause=1"), func(r *request.Request) { r.Timed = c.timing == "bounded" })
 			must(err)
 			var api strings.Builder
 			must(out.Text(&api, r, out.TextOptions{}))

@@ -5,12 +5,12 @@ import (
 	"os"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 // initOptions are the flags of init.
 type initOptions struct {
-	verify.Request // of a gate
+	request.Request // of a gate
 
 	force  bool
 	model  string

@@ -19,10 +19,10 @@ import (
 	"lockcheck/out"
 )
 
-// requestFlags binds flags to a [verify.Request]. A model's own parameters become
+// requestFlags binds flags to a [request.Request]. A model's own parameters become
 // flags in addParameters.
 type requestFlags struct {
-	verify.Request
+	request.Request
 	seeksCounterexample bool // the command shows only that, so it accepts a model with broken tokens
 	printsResult        bool // standard output gets the text of a result, which names the unused flags
 }
@@ -42,7 +42,7 @@ func (r *requestFlags) addRequestFlags(cmd *cobra.Command, command request.Comma
 }
 
 // bindSettings declares a flag for each setting that a command has.
-func bindSettings(cmd *cobra.Command, command request.Commands, r *verify.Request) {
+func bindSettings(cmd *cobra.Command, command request.Commands, r *request.Request) {
 	cmd.Flags().SortFlags = false
 	for _, s := range request.Of(command) {
 		f := cmd.Flags().VarPF(settingValue{s, r}, s.Flag, "", s.Help)
@@ -58,7 +58,7 @@ func bindSettings(cmd *cobra.Command, command request.Commands, r *verify.Reques
 // settingValue is a setting of a request as a flag.
 type settingValue struct {
 	*request.Setting
-	request *verify.Request
+	request *request.Request
 }
 
 func (v settingValue) Set(text string) error { return v.Setting.Set(v.request, text) }

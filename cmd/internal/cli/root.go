@@ -118,7 +118,7 @@ func (a *app) root() *cobra.Command {
 	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, args []string) error {
 		a.warnOfMisreadFlags(cmd, args)
-		return cmp.Or(a.readConfigFiles(cmd, args), implyJSON(cmd), a.formatByExtension(cmd, args))
+		return cmp.Or(a.readConfigFiles(cmd, args), a.formatByExtension(cmd, args))
 	}
 	root.Flags().BoolVar(&version, "version", false, "print the version")
 	root.CompletionOptions.HiddenDefaultCmd = false
@@ -131,7 +131,7 @@ func (a *app) root() *cobra.Command {
 	addGroup(root, "Investigate a result", a.explainCommand(), a.proveCommand(), a.thresholdCommand(), a.mapCommand(), a.stepCommand(), a.simulateCommand(), a.replayCommand(), a.liveCommand())
 	addGroup(root, "Write models and suites", a.initCommand(), a.fmtCommand(), a.exportCommand(), a.schemaCommand())
 	root.AddCommand(a.benchCommand(), a.versionCommand(), a.manCommand())
-	a.addCaveatFlags(root)
+	a.addFailOnFlag(root)
 	setUpHelp(root)
 	return root
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/datasheet"
 	"lockcheck/specs"
@@ -64,7 +65,7 @@ func (a *app) runShow(name string, summary bool) error {
 	if err != nil {
 		return err
 	}
-	p, err := t.Plan(verify.Request{NoSymmetry: true, Untimed: true})
+	p, err := t.Plan(request.Request{NoSymmetry: true, Untimed: true})
 	if err == nil && p.Warnings != nil {
 		err = p.Warnings.Render(a.env.Err)
 	}

@@ -108,7 +108,7 @@ func TestWorkersResolveRequestsLikeTheDriver(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, err := target.Plan(verify.Request{Config: config, Pause: "15s", Fencing: true})
+	want, err := target.Plan(request.Request{Config: config, Pause: "15s", Fencing: true})
 	if err != nil {
 		t.Fatal(err)
 	}

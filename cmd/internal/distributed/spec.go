@@ -16,7 +16,7 @@ type spec struct {
 	Name, File string
 	Files      map[string][]byte // empty for a library protocol
 	Settings   string            // what the request resolved to on the driver
-	verify.Request
+	request.Request
 }
 
 func encodePlan(p *verify.Plan, limits request.Limits) ([]byte, error) {

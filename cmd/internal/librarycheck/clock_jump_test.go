@@ -14,7 +14,7 @@ import (
 	"lockcheck/specs"
 )
 
-func searchJump(t *testing.T, lock string, req verify.Request) (*verify.Plan, *report.Report) {
+func searchJump(t *testing.T, lock string, req request.Request) (*verify.Plan, *report.Report) {
 	t.Helper()
 	target, _ := verify.Library(lock)
 	p, err := target.Plan(req)
@@ -35,7 +35,7 @@ func TestVerdictFlipsAtTheNamedJump(t *testing.T) {
 		job := time.Duration(1+random.IntN(10)) * time.Second
 		lease := job + time.Duration(5+random.IntN(40))*time.Second
 		lock := "redis"
-		req := verify.Request{ClockJump: "1s", Params: map[string]string{"ttl": lease.String(), "job-time": job.String()}}
+		req := request.Request{ClockJump: "1s", Params: map[string]string{"ttl": lease.String(), "job-time": job.String()}}
 		if seed%2 == 1 {
 			lock = "redlock"
 			req.Params["nodes"] = "3"
@@ -62,9 +62,9 @@ func TestClockJumpAgreesWithItsLongForm(t *testing.T) {
 	spec := func(e specs.Entry) string { return e.Spec }
 	for _, entry := range effort.EveryNth(t, 12, entries, spec) {
 		for _, size := range []string{"100ms", "10h"} {
-			long := verify.Request{Faults: "clock-jump=1", Timed: true, Limits: limits}
+			long := request.Request{Faults: "clock-jump=1", Timed: true, Limits: limits}
 			p, want := searchJump(t, entry.Name, long)
-			_, got := searchJump(t, entry.Name, verify.Request{ClockJump: size, Limits: limits})
+			_, got := searchJump(t, entry.Name, request.Request{ClockJump: size, Limits: limits})
 			if want == nil || got == nil {
 				if want != got {
 					t.Errorf("%s refuses only one form", entry.Name)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
@@ -207,7 +208,7 @@ func TestStorageThatAcceptsNoWriteIsVacuous(t *testing.T) {
 	}
 	// The library's models have a rule of their own for an accepted write.
 	target := verify.FromFS(replaced(t, "work[c].sent) & current < TOP ==>", "work[c].sent) & false & current < TOP ==>"), "ttl.murphi")
-	p, err := target.Plan(verify.Request{Faults: "pause", Properties: []string{"no-stale-write"}})
+	p, err := target.Plan(request.Request{Faults: "pause", Properties: []string{"no-stale-write"}})
 	if err != nil {
 		t.Fatal(err)
 	}

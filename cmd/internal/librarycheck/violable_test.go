@@ -60,7 +60,7 @@ func TestEveryPropertyCanBeViolated(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		p, err := target.Plan(verify.Request{})
+		p, err := target.Plan(request.Request{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -86,7 +86,7 @@ func TestEveryPropertyCanBeViolated(t *testing.T) {
 
 func (w witness) decide(t *testing.T, target *verify.Target, property string) checker.Decision {
 	t.Helper()
-	req := verify.Request{Params: flagValues(w.settings), Properties: []string{property}, Limits: request.Limits{Headline: true, MaxStates: 200_000}}
+	req := request.Request{Params: flagValues(w.settings), Properties: []string{property}, Limits: request.Limits{Headline: true, MaxStates: 200_000}}
 	req.Faults = cmp.Or(req.Params["faults"], "none")
 	delete(req.Params, "faults")
 	if target.FlagOf("nodes") != "" {

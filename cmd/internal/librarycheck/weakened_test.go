@@ -66,7 +66,7 @@ func checkWeakened(t *testing.T, e specs.Entry, w specs.Weakening) *checker.Resu
 	if w.Replace != "" {
 		target.Fsys = replaced(t, w.Replace, w.With)
 	}
-	p, err := target.Plan(verify.Request{Faults: w.Faults, Properties: w.Properties, Params: params})
+	p, err := target.Plan(request.Request{Faults: w.Faults, Properties: w.Properties, Params: params})
 	if err != nil {
 		t.Fatal(err)
 	}

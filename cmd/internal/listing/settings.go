@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -91,7 +92,7 @@ func settingsOf(target *verify.Target) (all []setting) {
 func (s setting) command(target *verify.Target) string {
 	for _, params := range []map[string]string{{}, {"workload": "rmw"}} {
 		params[s.flag] = s.value
-		req := verify.Request{Params: params, Timed: s.isDuration}
+		req := request.Request{Params: params, Timed: s.isDuration}
 		if _, err := target.Plan(req); err == nil {
 			return "lockcheck check " + req.Command(target.Name)
 		}

@@ -4,11 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
-func plan(t *testing.T, lock string, request verify.Request) *verify.Plan {
+func plan(t *testing.T, lock string, request request.Request) *verify.Plan {
 	t.Helper()
 	target, err := verify.Library(lock)
 	if err != nil {
@@ -34,7 +35,7 @@ func TestNoGuardIsIgnoredSilently(t *testing.T) {
 		"pg-advisory": "same-session reject-lower",
 	} {
 		for guard := range strings.FieldsSeq(guards) {
-			p := plan(t, lock, verify.Request{Params: map[string]string{"guard": guard, "workload": "rmw"}})
+			p := plan(t, lock, request.Request{Params: map[string]string{"guard": guard, "workload": "rmw"}})
 			own, _ := ForLock(p, "")
 			for _, choice := range []Choice{own, VersionCheck(p, "")} {
 				implements := evidence[guard] != "" && strings.Contains(choice.File.Text, evidence[guard])

@@ -17,7 +17,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/out"
 )
@@ -52,7 +52,7 @@ type Recording struct {
 
 	file      string // of the model
 	checksum  string
-	request   verify.Request // without the durations
+	request   request.Request // without the durations
 	durations map[string]string
 
 	property, kind string // what the run violates; empty if the file does not say
@@ -73,7 +73,7 @@ func Parse(name string, data []byte, property string) (*Recording, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	r := &Recording{name: name, root: root, request: verify.Request{Faults: "all"}}
+	r := &Recording{name: name, root: root, request: request.Request{Faults: "all"}}
 	_, hasStates := root.field("states").value.([]any)
 	switch schema := root.field("schema"); {
 	case schema.value == out.Schema, schema.value == resultSchemaV1:
@@ -100,7 +100,7 @@ func (r *Recording) readHead() {
 		mode.failf("want any or bounded, found %s", mode)
 	}
 	r.durations = config.field("timing").field("durations").scalars()
-	r.request = verify.Request{
+	r.request = request.Request{
 		Params: config.field("params").scalars(), Faults: faultList(config.field("faults")), Timed: mode.text() == "bounded", Untimed: mode.text() == "any",
 		NoSymmetry: !as[bool](config.field("symmetry"), "true or false"), NoRanks: !as[bool](config.field("ranks"), "true or false"),
 	}

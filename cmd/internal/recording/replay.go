@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/murphi"
@@ -161,7 +162,7 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 }
 
 // planRequest plans the recorded request. A missed takeover violates a property that the model lacks.
-func (r *Recording) planRequest(t *verify.Target, req verify.Request) (*verify.Plan, error) {
+func (r *Recording) planRequest(t *verify.Target, req request.Request) (*verify.Plan, error) {
 	p, err := t.Plan(req)
 	if err == nil {
 		return p, nil

@@ -12,6 +12,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -151,7 +152,7 @@ func TestArchiveHasTheRecordedModel(t *testing.T) {
 }
 
 func TestFairnessCounterexample(t *testing.T) {
-	p, err := library(t, "ttl").Plan(verify.Request{Faults: "none", Fair: true})
+	p, err := library(t, "ttl").Plan(request.Request{Faults: "none", Fair: true})
 	if err != nil {
 		t.Fatal(err)
 	}

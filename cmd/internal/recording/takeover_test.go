@@ -4,13 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
 
 // missedTakeover returns the JSON of a check that misses --max-failover.
-func missedTakeover(t *testing.T, target *verify.Target, req verify.Request) string {
+func missedTakeover(t *testing.T, target *verify.Target, req request.Request) string {
 	t.Helper()
 	p, err := target.Plan(req)
 	if err != nil {
@@ -33,7 +34,7 @@ func TestGenericTakeoverIsAboutItsLock(t *testing.T) {
 	targets := []*verify.Target{named, unnamed, library(t, "redis-py"), library(t, "symfony")}
 
 	for _, recorded := range targets {
-		rec, err := Parse("run.json", []byte(missedTakeover(t, recorded, verify.Request{MaxFailover: "1s"})), "")
+		rec, err := Parse("run.json", []byte(missedTakeover(t, recorded, request.Request{MaxFailover: "1s"})), "")
 		if err != nil || rec.Loop() == nil {
 			t.Fatalf("%s: no run of a loop model: %v", recorded.Name, err)
 		}
@@ -50,7 +51,7 @@ func TestOwnTakeoverReplaysOnlyOnItsModel(t *testing.T) {
 		"--! duration SKEW", "--! duration WORK 1s \"time for the job\" role work\n--! duration SKEW",
 		"C3 delay [0, inf)", "C3 delay [0, WORK]").Replace(specs.HeartbeatStarter)
 	slow := verify.FromText("mine.murphi", strings.Replace(repaired, "[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, 1m]", 1))
-	text := missedTakeover(t, slow, verify.Request{MaxFailover: "40s", Timed: true, Faults: "none", Params: map[string]string{"job-time": "7s"}})
+	text := missedTakeover(t, slow, request.Request{MaxFailover: "40s", Timed: true, Faults: "none", Params: map[string]string{"job-time": "7s"}})
 
 	if got, _ := outcome(t, text, slow); got != "unsafe " {
 		t.Errorf("on its own model: %s", got)

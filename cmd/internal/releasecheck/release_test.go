@@ -138,7 +138,7 @@ func (x trial) compare(random *rand.Rand, r request, checks []request) {
 	x.old("init --model copy.murphi --from " + r.lock)
 	for _, r := range checks {
 		for _, kind := range []string{"library", "copy", "includes"} {
-			x.compareCheck(kind, models[kind], r, pick(random, "json=run.json", "json=run.json --json-version 2", "itf=run.json"))
+			x.compareCheck(kind, models[kind], r, pick(random, "json=run.json", "itf=run.json"))
 		}
 	}
 

@@ -45,11 +45,6 @@ func (c *comparison) compareWrittenKeys(t *testing.T) {
 				t.Fatal("the release writes no JSON")
 			}
 			requireKeys(t, released, c.today.writtenKeys(t, dir, report))
-
-			report += " --json-version 2" // which some commands reject
-			if released := c.released.writtenKeys(t, dir, report); len(released) > 0 {
-				requireKeys(t, released, c.today.writtenKeys(t, dir, report))
-			}
 		})
 	}
 }

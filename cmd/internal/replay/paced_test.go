@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/effort"
@@ -15,15 +16,15 @@ func TestPacedRunsReplay(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct {
 		name     string
-		request  verify.Request
+		request  request.Request
 		instants []time.Duration // in seconds
 	}{
-		{"ttl", verify.Request{Pause: "15s", Params: map[string]string{"ttl": "10s"}}, []time.Duration{0, 10, 15}},
-		{"ttl", verify.Request{Pause: "30s"}, []time.Duration{0, 30}},
-		{"ttl", verify.Request{Delay: "40s"}, []time.Duration{0, 30, 40}},
-		{"redisson", verify.Request{Pause: "45s"}, []time.Duration{0, 30, 45}},
+		{"ttl", request.Request{Pause: "15s", Params: map[string]string{"ttl": "10s"}}, []time.Duration{0, 10, 15}},
+		{"ttl", request.Request{Pause: "30s"}, []time.Duration{0, 30}},
+		{"ttl", request.Request{Delay: "40s"}, []time.Duration{0, 30, 40}},
+		{"redisson", request.Request{Pause: "45s"}, []time.Duration{0, 30, 45}},
 		// B's release would end this violation, so B must acquire the lock as A resumes.
-		{"ttl", verify.Request{Pause: "45s", Invariants: []string{"!(stale & exists c: client do holds(c) end)"}, Properties: []string{"tokens-increase"}}, []time.Duration{0, 30, 45}},
+		{"ttl", request.Request{Pause: "45s", Invariants: []string{"!(stale & exists c: client do holds(c) end)"}, Properties: []string{"tokens-increase"}}, []time.Duration{0, 30, 45}},
 	} {
 		target, err := verify.Library(c.name)
 		must(t, err)

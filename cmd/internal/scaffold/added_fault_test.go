@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -28,7 +29,7 @@ func TestFaultThatAUserAddsToAStarterIsOn(t *testing.T) {
 // defaultFaults returns the sorted faults of a check without flags.
 func defaultFaults(t *testing.T, text string) (kinds []string) {
 	t.Helper()
-	plan, err := verify.FromText("m.murphi", text).Plan(verify.Request{})
+	plan, err := verify.FromText("m.murphi", text).Plan(request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -36,7 +37,7 @@ func editedCopy(t *testing.T, name string, edits ...string) *verify.Target {
 
 // planWith plans a check with flags that are written as "faults=pause nodes=3".
 func planWith(target *verify.Target, flags string) *verify.Plan {
-	req := verify.Request{Params: map[string]string{}}
+	req := request.Request{Params: map[string]string{}}
 	for word := range strings.FieldsSeq(flags) {
 		flag, value, _ := strings.Cut(word, "=")
 		switch flag {

@@ -24,7 +24,7 @@ type Gate struct {
 	File     string // of the suite
 	Protocol string // as the user named it
 	Target   *verify.Target
-	Request  verify.Request
+	Request  request.Request
 	FailOn   []report.CaveatKind
 
 	// Jobs are the user's jobs that get a check each, or nil if one check covers the files.
@@ -100,7 +100,7 @@ func (g *Gate) complete(files []request.ConfigFile, timingGiven bool) error {
 }
 
 // requestFor returns the gate's request with other config files.
-func (g *Gate) requestFor(files []request.ConfigFile) verify.Request {
+func (g *Gate) requestFor(files []request.ConfigFile) request.Request {
 	req := g.Request
 	req.ConfigFiles = files
 	return req

@@ -82,7 +82,7 @@ func firstSuiteOf(t *verify.Target, file string) (*firstSuite, error) {
 		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, notLiteral != nil || v.Sign() == 0})
 	}
 	kinds := model.FaultKinds()
-	p, err := t.Plan(verify.Request{})
+	p, err := t.Plan(request.Request{})
 	if err != nil {
 		return nil, err
 	}
@@ -251,8 +251,8 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 }
 
 // requestOf returns the request of one of the suite's checks, before any default is stated.
-func (s *firstSuite) requestOf(c firstCheck) verify.Request {
-	req := verify.Request{Faults: c.faults, Timed: c.bounded, Params: map[string]string{}, Limits: request.Limits{MaxStates: firstStates}}
+func (s *firstSuite) requestOf(c firstCheck) request.Request {
+	req := request.Request{Faults: c.faults, Timed: c.bounded, Params: map[string]string{}, Limits: request.Limits{MaxStates: firstStates}}
 	for _, d := range s.durations {
 		if c.bounded && !d.derived {
 			req.Params[d.flag] = d.value

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
@@ -24,7 +25,7 @@ func TestFold(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p, err := target.Plan(verify.Request{Faults: faults, NoSymmetry: !symmetric, Params: map[string]string{"guard": "none"}})
+			p, err := target.Plan(request.Request{Faults: faults, NoSymmetry: !symmetric, Params: map[string]string{"guard": "none"}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -71,7 +72,7 @@ func checkFolds(t *testing.T, p *verify.Plan) {
 	}
 }
 
-func checked(t *testing.T, name string, req verify.Request) (*verify.Plan, *report.Report) {
+func checked(t *testing.T, name string, req request.Request) (*verify.Plan, *report.Report) {
 	t.Helper()
 	target, err := verify.Library(name)
 	if err != nil {
@@ -90,7 +91,7 @@ func checked(t *testing.T, name string, req verify.Request) (*verify.Plan, *repo
 
 func TestLevelsEqualThoseOfTheSearch(t *testing.T) {
 	for _, name := range []string{"ttl", "ttl-fencing", "redlock-clock-jump"} {
-		p, r := checked(t, name, verify.Request{})
+		p, r := checked(t, name, request.Request{})
 		q, levels := r.Violation(), r.Result.Depth+1
 		tree, err := Search(t.Context(), p, q, true)
 		if err != nil {
@@ -118,7 +119,7 @@ func TestLevelsEqualThoseOfTheSearch(t *testing.T) {
 // The highlighted classes are those of the interpreter's trace, and no state lies beyond a violation.
 func TestFoldFollowsTheCounterexample(t *testing.T) {
 	for _, symmetric := range []bool{true, false} {
-		p, r := checked(t, "ttl", verify.Request{Faults: "pause", NoSymmetry: !symmetric})
+		p, r := checked(t, "ttl", request.Request{Faults: "pause", NoSymmetry: !symmetric})
 		q := r.Violation()
 		f, err := fold(t, p, "beliefs", q)
 		if err != nil {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
@@ -14,7 +15,7 @@ func transcript(t *testing.T, commands string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan, err := target.Plan(verify.Request{})
+	plan, err := target.Plan(request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/out/internal/markdown"
 )
@@ -14,7 +15,7 @@ import (
 func unsafe(t *testing.T, name string) report.Compared {
 	t.Helper()
 	p, err := verify.FromText("m", `var n: 0..2; startstate begin n := 0; end;
-rule "write" true ==> begin n := (n + 1) % 3; end; invariant "no-stale-write" n < 2; invariant "other" n < 1;`).Plan(verify.Request{})
+rule "write" true ==> begin n := (n + 1) % 3; end; invariant "no-stale-write" n < 2; invariant "other" n < 1;`).Plan(request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/out/internal/scene"
@@ -36,7 +37,7 @@ func check(t *testing.T, command string) *report.Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	req := verify.Request{Params: map[string]string{}}
+	req := request.Request{Params: map[string]string{}}
 	for _, word := range words[1:] {
 		switch flag, value, _ := strings.Cut(word, "="); flag {
 		case "pause":
@@ -291,7 +292,7 @@ func TestJumpThatEndsNoLeaseHasABar(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Plan(verify.Request{ClockJump: "2s", Params: map[string]string{"ttl": "8s", "job-time": "3s", "nodes": "3"}})
+	p, err := target.Plan(request.Request{ClockJump: "2s", Params: map[string]string{"ttl": "8s", "job-time": "3s", "nodes": "3"}})
 	if err != nil {
 		t.Fatal(err)
 	}

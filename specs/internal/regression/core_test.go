@@ -46,8 +46,8 @@ func (r coreRow) headline() string {
 	return strings.Join(words[:min(2, len(words))], " ")
 }
 
-func (r coreRow) request() verify.Request {
-	req := verify.Request{Params: map[string]string{}, Limits: request.Limits{MaxStates: coreStates, Workers: 1}}
+func (r coreRow) request() request.Request {
+	req := request.Request{Params: map[string]string{}, Limits: request.Limits{MaxStates: coreStates, Workers: 1}}
 	for pair := range slices.Chunk(strings.Fields(r.args)[1:], 2) {
 		switch name, value := strings.TrimPrefix(pair[0], "--"), pair[1]; name {
 		case "faults":

@@ -145,7 +145,7 @@ func TestEqualSharesAreStated(t *testing.T) {
 		{modelWithTwoSteps + ruleThatEndsTheJob, "10s", false},
 		{modelWithTwoSteps + strings.Replace(ruleThatEndsTheJob, "[0, JOB_TIME]", "[JOB_TIME, inf)", 1), "5s", true},
 	} {
-		plan, err := verify.FromText("mine.murphi", c.model).Plan(verify.Request{Timed: true, Params: map[string]string{"job-time": "10s"}})
+		plan, err := verify.FromText("mine.murphi", c.model).Plan(request.Request{Timed: true, Params: map[string]string{"job-time": "10s"}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -79,7 +79,7 @@ func TestEveryGuardWithEveryJob(t *testing.T) {
 // outcomeOfPause checks the default properties under one pause.
 func outcomeOfPause(t *testing.T, target *verify.Target, params map[string]string) string {
 	t.Helper()
-	plan, err := target.Plan(verify.Request{Params: params, Faults: "pause=1", Limits: request.Limits{Workers: 1}})
+	plan, err := target.Plan(request.Request{Params: params, Faults: "pause=1", Limits: request.Limits{Workers: 1}})
 	if err != nil && strings.Contains(err.Error(), "use --workload rmw") {
 		return isRefused
 	}

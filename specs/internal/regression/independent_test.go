@@ -36,7 +36,7 @@ func TestIndependentModelsAgree(t *testing.T) {
 		}
 		for _, params := range c.variants {
 			for _, faults := range effort.FewerRows(t, []string{"none", "pause"}, grid) {
-				req := verify.Request{Params: params, Faults: faults, Properties: c.properties}
+				req := request.Request{Params: params, Faults: faults, Properties: c.properties}
 				got, want := decisionsOf(t, c.name, req), decisionsOf(t, "testdata/independent/"+c.name+".murphi", req)
 				if !maps.Equal(got, want) {
 					t.Errorf("%s %v --faults %s:\nspec        %v\nindependent %v", c.name, params, faults, got, want)
@@ -46,7 +46,7 @@ func TestIndependentModelsAgree(t *testing.T) {
 	}
 }
 
-func decisionsOf(t *testing.T, name string, req verify.Request) map[string]checker.Decision {
+func decisionsOf(t *testing.T, name string, req request.Request) map[string]checker.Decision {
 	t.Helper()
 	target, err := verify.Open(name)
 	if err != nil {

@@ -27,7 +27,7 @@ func (l unguardedLock) search(t *testing.T, workload, property string, maxStates
 	params := maps.Clone(l.params)
 	params["workload"] = workload
 
-	plan, err := libraryPlan(l.name, verify.Request{
+	plan, err := libraryPlan(l.name, request.Request{
 		Params:     params,
 		Faults:     l.faults,
 		Properties: []string{property},

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 )
 
 func TestReadmeListsTheRulesThatFireWithoutAFault(t *testing.T) {
@@ -47,7 +47,7 @@ func rulesToRead(t *testing.T) map[string][]string {
 // firedWithoutFaults returns the sorted names of the rules that a lock takes with its default settings.
 func firedWithoutFaults(t *testing.T, lock string) []string {
 	t.Helper()
-	plan, err := libraryTarget(t, lock).Plan(verify.Request{Faults: "none"})
+	plan, err := libraryTarget(t, lock).Plan(request.Request{Faults: "none"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -99,7 +100,7 @@ func (u intendedChanges) unannounced(entry, prefix string, stored, today map[str
 	return problems
 }
 
-func libraryPlan(name string, req verify.Request) (*verify.Plan, error) {
+func libraryPlan(name string, req request.Request) (*verify.Plan, error) {
 	target, err := verify.Library(name)
 	if err != nil {
 		return nil, err
@@ -109,7 +110,7 @@ func libraryPlan(name string, req verify.Request) (*verify.Plan, error) {
 
 func defaultsOf(t *testing.T, name string) map[string]string {
 	t.Helper()
-	p, err := libraryPlan(name, verify.Request{})
+	p, err := libraryPlan(name, request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

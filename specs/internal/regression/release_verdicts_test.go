@@ -28,7 +28,7 @@ func verdicts(t *testing.T, name string, faults []string, timed bool, maxStates 
 	all := map[string]string{}
 	hasNodes := defaultsOf(t, name)["nodes"] != ""
 	for _, kind := range faults {
-		req := verify.Request{Faults: kind, Timed: timed, Limits: request.Limits{First: true, MaxStates: maxStates, Workers: 1}}
+		req := request.Request{Faults: kind, Timed: timed, Limits: request.Limits{First: true, MaxStates: maxStates, Workers: 1}}
 		req.Trusts = request.TrustRequest // the models' own verdicts, which an INCOMPLETE for a default would hide
 		if timed && kind != "none" && kind != "default" {
 			req.Faults += "=1"
@@ -94,7 +94,7 @@ func record(t *testing.T) {
 	}
 	r := release{Version: lastRelease, Entries: map[string]behaviour{}}
 	for _, e := range entries {
-		p, err := libraryPlan(e.Name, verify.Request{})
+		p, err := libraryPlan(e.Name, request.Request{})
 		if err != nil {
 			t.Fatal(err)
 		}

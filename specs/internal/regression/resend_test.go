@@ -33,7 +33,7 @@ end;
 		"applied-in-order": true,  // after a lost response, storage applies the write twice
 		"no-wrong-refusal": false, // after a lost request, it accepts the holder's second attempt
 	} {
-		plan, err := verify.FromText("copy.murphi", string(ttl)+resend).Plan(verify.Request{
+		plan, err := verify.FromText("copy.murphi", string(ttl)+resend).Plan(request.Request{
 			Params:     map[string]string{"workload": "rmw", "guard": "compare-owner"},
 			Faults:     "loss",
 			Properties: []string{property},

@@ -68,8 +68,8 @@ func randomTrial(t *testing.T, r *rand.Rand, lock string) (trial, string) {
 	}
 }
 
-func (x trial) request(timed bool) verify.Request {
-	req := verify.Request{Params: maps.Clone(x.params), Faults: "none", Timed: timed, Properties: strings.Fields(x.property)}
+func (x trial) request(timed bool) request.Request {
+	req := request.Request{Params: maps.Clone(x.params), Faults: "none", Timed: timed, Properties: strings.Fields(x.property)}
 	req.Limits = request.Limits{First: true, MaxStates: 100_000, Workers: 1}
 	if x.faults != nil {
 		req.Faults = strings.Join(x.faults, "=1,") + "=1"

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/advicetest"
 )
@@ -113,7 +114,7 @@ func TestUndoingAFlagCanLeaveAViolationThatNeedsAFault(t *testing.T) {
 // The flood is found first, and needs no flag.
 func TestViolationThatAFlagCausesIsShown(t *testing.T) {
 	for want, properties := range map[string][]string{"[dry --leak true]": nil, "[no-flood ]": {"no-flood", "dry"}} {
-		p := advicetest.Must(dam.Plan(verify.Request{Faults: "crash=1", Params: map[string]string{"leak": "true"}, Properties: properties}))
+		p := advicetest.Must(dam.Plan(request.Request{Faults: "crash=1", Params: map[string]string{"leak": "true"}, Properties: properties}))
 		q := advicetest.Must(p.Check(t.Context())).Violation()
 		equal(t, fmt.Sprint(properties), []string{q.Name, q.CausedBy}, want)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/advicetest"
 	"lockcheck/model/effort"
@@ -83,7 +84,7 @@ func otherValues(lock string) (all []value) {
 
 // planWith plans a check of v's lock, with v unless its flag is empty. It returns nil if the lock refuses v.
 func planWith(v value, faults string) *verify.Plan {
-	req := verify.Request{Faults: faults, Params: map[string]string{}}
+	req := request.Request{Faults: faults, Params: map[string]string{}}
 	req.MaxStates = 100_000
 	if v.lock == "redlock" && v.flag != "nodes" {
 		req.Params["nodes"] = "3"

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	_ "lockcheck/model/effort" // it makes the garbage collector run less often
 )
@@ -121,7 +122,7 @@ func Text(text string, pairs ...string) *verify.Target {
 
 // Plan plans a check with flags that are written as words: "timed faults=pause=1 clients=3".
 func Plan(target *verify.Target, words string) *verify.Plan {
-	req := verify.Request{Params: map[string]string{}}
+	req := request.Request{Params: map[string]string{}}
 	texts := map[string]*string{
 		"faults": &req.Faults, "pause": &req.Pause, "delay": &req.Delay, "clock-jump": &req.ClockJump,
 		"outage": &req.Outage, "outage-kind": &req.OutageKind, "max-failover": &req.MaxFailover,

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/caveat"
 	"lockcheck/checker/verify/internal/subject"
@@ -14,7 +15,7 @@ import (
 
 type flags = map[string]string
 
-func checkLibrary(t *testing.T, name string, req verify.Request) *report.Report {
+func checkLibrary(t *testing.T, name string, req request.Request) *report.Report {
 	t.Helper()
 	target, err := verify.Library(name)
 	if err != nil {
@@ -61,14 +62,14 @@ func TestFencedLockNamesItsTokenOnce(t *testing.T) {
 		{"redisson", nil, "you use the token of RFencedLock.lockAndGetToken()"},
 		{"redisson-fenced", nil, "storage checks the token from lockAndGetToken(), and no unlock arrives after the same thread's next lock"},
 	} {
-		r := checkLibrary(t, c.name, verify.Request{Fencing: true, Faults: "none", Params: c.params})
+		r := checkLibrary(t, c.name, request.Request{Fencing: true, Faults: "none", Params: c.params})
 		got := conditionsAbout(r, "the token comes", "the token is", "lockAndGetToken", "parent")
 		if !slices.Equal(got, []string{c.want}) {
 			t.Errorf("%s %v: %q", c.name, c.params, got)
 		}
 	}
 
-	if got := conditionsAbout(checkLibrary(t, "ttl", verify.Request{Faults: "none"}), "token"); got != nil {
+	if got := conditionsAbout(checkLibrary(t, "ttl", request.Request{Faults: "none"}), "token"); got != nil {
 		t.Errorf("without fencing: %q", got)
 	}
 }
@@ -76,7 +77,7 @@ func TestFencedLockNamesItsTokenOnce(t *testing.T) {
 // --fail-on assumed rejects such a caveat.
 func TestParameterWithoutEffectAddsNoAssumption(t *testing.T) {
 	assumptions := func(params flags) report.CaveatList {
-		r := checkLibrary(t, "curator", verify.Request{Fencing: true, Faults: "none", Params: params})
+		r := checkLibrary(t, "curator", request.Request{Fencing: true, Faults: "none", Params: params})
 		return r.CaveatList.Of(report.CaveatAssumed)
 	}
 	if got := assumptions(flags{"parent": "kept"}); len(got) != 0 {
@@ -89,7 +90,7 @@ func TestParameterWithoutEffectAddsNoAssumption(t *testing.T) {
 
 func TestRestartOfRedisNamesPersistence(t *testing.T) {
 	for name, want := range map[string]string{"ttl": "appendfsync always", "ttl-fencing": "appendfsync always", "redlock": "--restart delayed"} {
-		r := checkLibrary(t, name, verify.Request{Faults: "restart=1", Properties: []string{"no-stale-write"}})
+		r := checkLibrary(t, name, request.Request{Faults: "restart=1", Properties: []string{"no-stale-write"}})
 		if !strings.Contains(r.OnlyIf, "appendonly yes") || !strings.Contains(r.OnlyIf, want) {
 			t.Errorf("%s is unsafe only if %q", name, r.OnlyIf)
 		}
@@ -97,13 +98,13 @@ func TestRestartOfRedisNamesPersistence(t *testing.T) {
 }
 
 func TestCuratorsParentIsAContainer(t *testing.T) {
-	sequence := checkLibrary(t, "curator", verify.Request{Fencing: true, Faults: "none", Params: flags{"token": "sequence"}})
+	sequence := checkLibrary(t, "curator", request.Request{Fencing: true, Faults: "none", Params: flags{"token": "sequence"}})
 	if sequence.Result.Verdict != checker.Unsafe {
 		t.Errorf("sequence numbers as tokens are %s", sequence.Result.Verdict)
 	}
 
 	for name, want := range map[string]int{"curator": 0, "zookeeper": 1} {
-		r := checkLibrary(t, name, verify.Request{Faults: "none", Params: flags{"parent": "container"}, Properties: []string{"no-wrong-release"}})
+		r := checkLibrary(t, name, request.Request{Faults: "none", Params: flags{"parent": "container"}, Properties: []string{"no-wrong-release"}})
 		if got := conditionsAbout(r, "GUID"); len(got) != want {
 			t.Errorf("%s assumes %q", name, got)
 		}
@@ -111,7 +112,7 @@ func TestCuratorsParentIsAContainer(t *testing.T) {
 }
 
 func TestRedlockIsImmuneToAFailoverOnlyWithoutReplicas(t *testing.T) {
-	r := checkLibrary(t, "redsync", verify.Request{Faults: "failover,stale-leader", Params: flags{"nodes": "1"}})
+	r := checkLibrary(t, "redsync", request.Request{Faults: "failover,stale-leader", Params: flags{"nodes": "1"}})
 	if len(r.OtherConditions) != 1 || r.OtherConditions[0].Text != "no node has a replica" {
 		t.Errorf("got %v", r.OtherConditions)
 	}
@@ -119,7 +120,7 @@ func TestRedlockIsImmuneToAFailoverOnlyWithoutReplicas(t *testing.T) {
 
 func TestLesserHarmHasTheOmissionsOfItsFaults(t *testing.T) {
 	for name, want := range map[string][]string{"ttl-fencing": {"duplicate responses and renewals"}, "ttl": nil} { // ttl loses data
-		if got := checkLibrary(t, name, verify.Request{Faults: "duplicate"}).Omissions; !slices.Equal(got, want) {
+		if got := checkLibrary(t, name, request.Request{Faults: "duplicate"}).Omissions; !slices.Equal(got, want) {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
@@ -129,7 +130,7 @@ func TestUntimedCheckOfAUsersModelHasItsUntimedCondition(t *testing.T) {
 	const condition = "the work ends in time"
 	model := edited(timed, "const\n", `--! assumes-untimed "`+condition+`"`+"\nconst\n")
 	for _, isTimed := range []bool{false, true} {
-		plan, err := model.Plan(verify.Request{Faults: "crash", Timed: isTimed})
+		plan, err := model.Plan(request.Request{Faults: "crash", Timed: isTimed})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -144,7 +145,7 @@ func TestUntimedCheckOfAUsersModelHasItsUntimedCondition(t *testing.T) {
 }
 
 func TestRenewedLeaseAssumesRenewalsAndNotAShortJob(t *testing.T) {
-	r := checkLibrary(t, "ttl", verify.Request{Faults: "none", Params: flags{"renewal": "checked"}})
+	r := checkLibrary(t, "ttl", request.Request{Faults: "none", Params: flags{"renewal": "checked"}})
 	if got := r.CaveatList.Of(report.CaveatAssumed); len(got) != 1 || got[0].Text != "SAFE assumes that renewals come in time unless a fault stops or delays them." {
 		t.Errorf("got %v", got)
 	}

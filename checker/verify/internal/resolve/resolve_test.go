@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -17,7 +18,7 @@ func TestParameterLiftsExemption(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, params := range []map[string]string{nil, {c.flag: c.value}} {
-			_, err := target.Plan(verify.Request{Faults: c.kind, Params: params})
+			_, err := target.Plan(request.Request{Faults: c.kind, Params: params})
 			listed := slices.Contains(target.FaultKindsWith(params), c.kind)
 			if exempt := params == nil; listed != exempt || (err == nil) != exempt {
 				t.Errorf("%s with %v: %s listed %t, error %v", c.name, params, c.kind, listed, err)

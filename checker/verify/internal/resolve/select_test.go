@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/advicetest"
 	"lockcheck/checker/verify/internal/subject/probe"
@@ -27,7 +28,7 @@ func check(t *testing.T, model string, options ...verify.Option) *report.Report 
 }
 
 func TestNamesDecideNothing(t *testing.T) {
-	for name := range advicetest.Must(advicetest.Library("ttl").Plan(verify.Request{})).Report().Meanings {
+	for name := range advicetest.Must(advicetest.Library("ttl").Plan(request.Request{})).Report().Meanings {
 		for _, head := range []string{"", header} {
 			r := check(t, head+counter+`invariant "z" x < 2; invariant "`+name+`" x <= 1;`)
 			if !probe.Of(nil, r.Result).Violates(name) || r.Violation().Name != "z" || r.Meanings[name] != (report.Meaning{Says: "x <= 1", Expression: true}) {
@@ -67,13 +68,13 @@ invariant "lossy" x < 3; --! when-fault loss
 	}
 	target := verify.FromText("test.murphi", model)
 	target.Entry = &specs.Entry{Properties: []string{"optional"}}
-	if got := advicetest.Must(target.Plan(verify.Request{Invariants: []string{"x < 2"}})).Properties; !slices.Equal(got, []string{"invariant-1", "optional"}) {
+	if got := advicetest.Must(target.Plan(request.Request{Invariants: []string{"x < 2"}})).Properties; !slices.Equal(got, []string{"invariant-1", "optional"}) {
 		t.Errorf("with a catalogue entry: checked %q", got)
 	}
 }
 
 func TestTraceToCover(t *testing.T) {
-	r := check(t, counter+`invariant x < 1; cover "two" x = 2;`, func(r *verify.Request) { r.Cover = "two" })
+	r := check(t, counter+`invariant x < 1; cover "two" x = 2;`, func(r *request.Request) { r.Cover = "two" })
 	if q := r.Violation(); q == nil || q.Name != "two" || q.Depth != 2 {
 		t.Errorf("got %+v, want a trace of 2 steps", q)
 	}
@@ -85,7 +86,7 @@ func TestRequestedDeadlockIsChecked(t *testing.T) {
 	if r := check(t, stuck, verify.Properties(noDeadlock)); !probe.Of(nil, r.Result).Violates(noDeadlock) {
 		t.Errorf("a model that gets stuck is %s", r.Result.Verdict)
 	}
-	for _, off := range []verify.Option{verify.Timed(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockOff) }} {
+	for _, off := range []verify.Option{verify.Timed(), func(r *request.Request) { r.Deadlock = new(checker.DeadlockOff) }} {
 		if _, err := advicetest.Must(verify.Library("ttl")).Plan(verify.NewRequest(verify.Properties(noDeadlock), off)); err == nil {
 			t.Error("no-deadlock is accepted although nothing checks it")
 		}

@@ -3,6 +3,7 @@ package source_test
 import (
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/internal/source"
 )
@@ -14,7 +15,7 @@ func TestModelIsParsedOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, req := range []verify.Request{{Faults: "pause"}, {Faults: "none", Invariants: []string{"true"}}} {
+		for _, req := range []request.Request{{Faults: "pause"}, {Faults: "none", Invariants: []string{"true"}}} {
 			p, err := target.Plan(req)
 			if err != nil {
 				t.Fatal(err)

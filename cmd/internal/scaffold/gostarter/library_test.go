@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/locktest"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
@@ -22,7 +23,7 @@ func TestBothStartersLoseDataWhereTTLDoes(t *testing.T) {
 					expect, expectModel = locktest.Unsafe, locktest.UnsafeModel[lockState]
 				}
 				faults, data := verify.Faults(fault), verify.Properties("no-stale-write")
-				fencing := func(r *verify.Request) { r.Fencing = fenced }
+				fencing := func(r *request.Request) { r.Fencing = fenced }
 
 				expect(t, "ttl", faults, data, fencing)
 				expect(t, murphiStarter, faults, data, fencing)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -45,7 +46,7 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 	}})
 	if err != nil {
 		field := "x"
-		if invalid, ok := errors.AsType[*verify.RequestError](err); ok && invalid.Flag == "y" {
+		if invalid, ok := errors.AsType[*request.RequestError](err); ok && invalid.Flag == "y" {
 			field = "y"
 		}
 		return nil, refuse(field, "%s", strings.TrimPrefix(err.Error(), "--"))

@@ -41,7 +41,7 @@ func load(t testing.TB, spec string) *verify.Target {
 
 func set(t testing.TB, spec string, params map[string]string, faults string, bounded bool) *stage {
 	t.Helper()
-	p, err := load(t, spec).Plan(verify.Request{Params: params, Faults: faults, Timed: bounded, Limits: request.Limits{First: true, Workers: 1}})
+	p, err := load(t, spec).Plan(request.Request{Params: params, Faults: faults, Timed: bounded, Limits: request.Limits{First: true, Workers: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}

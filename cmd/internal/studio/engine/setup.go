@@ -99,7 +99,7 @@ func withFeaturesOff(params map[string]string, p *verify.Plan) map[string]string
 
 // fieldOf returns the path of the field that an error of [verify.Target.Plan] is about.
 func (r *CheckRequest) fieldOf(err error) string {
-	var invalid *verify.RequestError
+	var invalid *request.RequestError
 	if !errors.As(err, &invalid) {
 		return "setup"
 	}
@@ -110,8 +110,8 @@ func (r *CheckRequest) fieldOf(err error) string {
 	return cmp.Or(fields[invalid.Flag], "setup")
 }
 
-func (r *CheckRequest) request() verify.Request {
-	return verify.Request{Params: r.Setup.Params, Literal: true, Faults: r.Setup.Faults, Properties: r.Properties, Timed: r.Timing == "bounded"}
+func (r *CheckRequest) request() request.Request {
+	return request.Request{Params: r.Setup.Params, Literal: true, Faults: r.Setup.Faults, Properties: r.Properties, Timed: r.Timing == "bounded"}
 }
 
 // arguments returns the arguments of `lockcheck check` for the same request.

@@ -34,7 +34,7 @@ func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
 		{"the declared time is too long", "20s", expirySetLater, "declared.murphi [Acquire Crash TimeUp]"},
 	} {
 		// An added invariant changes the checksum of the plan, but not that of the shown run.
-		req := verify.Request{MaxFailover: c.limit, Faults: "none", Invariants: []string{"newest <= version"}}
+		req := request.Request{MaxFailover: c.limit, Faults: "none", Invariants: []string{"newest <= version"}}
 		plan := advicetest.Must(advicetest.Heartbeat(c.edits...).Plan(req))
 		r := advicetest.Must(plan.Check(t.Context()))
 		violation := r.Violation()

@@ -19,10 +19,10 @@ import (
 type deployment struct {
 	product string
 	files   []string
-	request verify.Request
+	request request.Request
 }
 
-func (d deployment) plan() (*verify.Target, verify.Request, *verify.Plan, error) {
+func (d deployment) plan() (*verify.Target, request.Request, *verify.Plan, error) {
 	req := d.request
 	req.Trusts = request.TrustJobTime
 	for pair := range slices.Chunk(d.files, 2) {
@@ -111,8 +111,8 @@ func election(lease, deadline, retry string) string {
 
 func TestDiagnose(t *testing.T) {
 	type files = []string
-	pause, outage := verify.Request{Pause: "20s"}, verify.Request{Outage: "30s"}
-	both := verify.Request{Pause: "5s", Outage: "30s"}
+	pause, outage := request.Request{Pause: "20s"}, request.Request{Outage: "30s"}
+	both := request.Request{Pause: "5s", Outage: "30s"}
 	for name, test := range map[string]struct {
 		deployment
 		level effort.Level // most diagnoses of k8s take a second
@@ -130,27 +130,27 @@ func TestDiagnose(t *testing.T) {
 			"outage v.yaml:2 renewDeadline 8s; v.yaml:1 leaseDuration=60s; v.yaml:2 renewDeadline=40s"},
 		"a default is added in the file's style": {deployment{"k8s", files{".env", "LEADER_RETRY_PERIOD_MS=2000\n"}, pause}, effort.Exhaustive,
 			"pause .env:1 LEADER_LEASE_DURATION_MS 13s; .env:1 LEADER_LEASE_DURATION_MS=40000"},
-		"a switch": {deployment{"k8s", files{"v.yaml", "leaseDuration: 15s\nreleaseOnCancel: True\n"}, verify.Request{Faults: "partition", Timed: true}}, effort.Extended,
+		"a switch": {deployment{"k8s", files{"v.yaml", "leaseDuration: 15s\nreleaseOnCancel: True\n"}, request.Request{Faults: "partition", Timed: true}}, effort.Extended,
 			"faults v.yaml:2 releaseOnCancel; v.yaml:2 releaseOnCancel=False"},
-		"a switch that makes the check invalid": {deployment{"bullmq", files{"w.json", `{"skipLockRenewal": true}`}, verify.Request{Outage: "2s"}}, effort.Exhaustive,
+		"a switch that makes the check invalid": {deployment{"bullmq", files{"w.json", `{"skipLockRenewal": true}`}, request.Request{Outage: "2s"}}, effort.Exhaustive,
 			"invalid w.json:1 skipLockRenewal; w.json:1 skipLockRenewal=false"},
 		"a rejected value": {deployment{"k8s", files{"v.yaml", election("30s", "50s", "10s")}, pause}, effort.Extended,
 			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=85s"},
-		"two rejected values": {deployment{"k8s", files{"v.yaml", election("5s", "10s", "20s")}, verify.Request{Pause: "2s"}}, effort.Exhaustive,
+		"two rejected values": {deployment{"k8s", files{"v.yaml", election("5s", "10s", "20s")}, request.Request{Pause: "2s"}}, effort.Exhaustive,
 			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=15s; v.yaml:3 retryPeriod=2s"},
 		"the server's limit": {deployment{"zookeeper", files{"zoo.cfg", "tickTime=1000\n", "app.properties", "zk.sessionTimeoutMs=30000\n"}, pause}, effort.Exhaustive,
 			"pause zoo.cfg:1 tickTime 11.234s; zoo.cfg:1 maxSessionTimeout=40000; app.properties:1 sessionTimeoutMs=40000"},
-		"the work of the files is no knob": {deployment{"sqs", files{"s.yml", "provider:\n  timeout: 60\nQueue:\n  VisibilityTimeout: 30\n"}, verify.Request{Pause: "1s"}}, effort.Quick,
+		"the work of the files is no knob": {deployment{"sqs", files{"s.yml", "provider:\n  timeout: 60\nQueue:\n  VisibilityTimeout: 30\n"}, request.Request{Pause: "1s"}}, effort.Quick,
 			"work s.yml:4 VisibilityTimeout 30s; s.yml:4 VisibilityTimeout=75"},
-		"work that outlasts the lease, untimed": {deployment{"redis", files{"a.yaml", "lock:\n  EX: 30\n"}, verify.Request{Faults: "none", Params: map[string]string{"work": "1m"}}}, effort.Exhaustive,
+		"work that outlasts the lease, untimed": {deployment{"redis", files{"a.yaml", "lock:\n  EX: 30\n"}, request.Request{Faults: "none", Params: map[string]string{"work": "1m"}}}, effort.Exhaustive,
 			"work a.yaml:2 EX 30s; a.yaml:2 EX=75"},
-		"a flag overrides the file": {deployment{"redisson", files{"r.yaml", "lockWatchdogTimeout: 90000\npingConnectionInterval: 1000\n"}, verify.Request{Pause: "45s", Params: map[string]string{"ttl": "20s"}}}, effort.Exhaustive,
+		"a flag overrides the file": {deployment{"redisson", files{"r.yaml", "lockWatchdogTimeout: 90000\npingConnectionInterval: 1000\n"}, request.Request{Pause: "45s", Params: map[string]string{"ttl": "20s"}}}, effort.Exhaustive,
 			"pause :0 ttl 13.334s; :0 ttl=85s"},
-		"beyond the product's maximum": {deployment{"azure", files{"b.yaml", "lease_duration: 30\n"}, verify.Request{Pause: "100s"}}, effort.Extended,
+		"beyond the product's maximum": {deployment{"azure", files{"b.yaml", "lease_duration: 30\n"}, request.Request{Pause: "100s"}}, effort.Extended,
 			"pause b.yaml:1 lease_duration 15s; no x-ms-lease-duration of up to 1m is enough"},
-		"requirements that contradict": {deployment{"k8s", files{"v.yaml", election("85s", "50s", "10s")}, verify.Request{Pause: "40s", MaxFailover: "30s"}}, effort.Extended,
+		"requirements that contradict": {deployment{"k8s", files{"v.yaml", election("85s", "50s", "10s")}, request.Request{Pause: "40s", MaxFailover: "30s"}}, effort.Extended,
 			"max-failover v.yaml:1 leaseDuration 2m9s; with the fastest that are safe and meet the other requirements, a takeover can need 56.4s"},
-		"no line is at fault": {deployment{"k8s", files{"v.yaml", election("15s", "10s", "2s")}, verify.Request{Faults: "reap", Timed: true}}, effort.Extended,
+		"no line is at fault": {deployment{"k8s", files{"v.yaml", election("15s", "10s", "2s")}, request.Request{Faults: "reap", Timed: true}}, effort.Extended,
 			"faults :0; a longer lease does not help"},
 		"a syntax error": {deployment{"k8s", files{"v.yaml", "a: 1\nleaseDuration: 15s: 2\n"}, pause}, effort.Quick, "invalid v.yaml:2"},
 	} {
@@ -172,8 +172,8 @@ func TestDiagnose(t *testing.T) {
 func TestDiagnoseWithoutNotation(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	all := []deployment{
-		{"k8s", []string{"m.go", "var c = Config{\nLeaseDuration: 2 * time.Minute,\n}\n"}, verify.Request{Pause: "55s", MaxFailover: "100s"}},
-		{"k8s", []string{"m.go", "const T = 20 * time.Second\nvar c = Config{LeaseDuration: T, RenewDeadline: T}\n"}, verify.Request{Pause: "5s"}},
+		{"k8s", []string{"m.go", "var c = Config{\nLeaseDuration: 2 * time.Minute,\n}\n"}, request.Request{Pause: "55s", MaxFailover: "100s"}},
+		{"k8s", []string{"m.go", "const T = 20 * time.Second\nvar c = Config{LeaseDuration: T, RenewDeadline: T}\n"}, request.Request{Pause: "5s"}},
 	}
 	for _, d := range effort.LargeRows(t, all[1:], all) {
 		got := verify.Diagnose(t.Context(), d.checked(t))[0]
@@ -190,7 +190,7 @@ func TestDiagnoseWithoutNotation(t *testing.T) {
 // A change to the constant would multiply the other two durations once more.
 func TestDiagnoseProductsLikeLiterals(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	d := deployment{"k8s", []string{"m.go", "const beat = 2 * time.Second\nvar c = Config{\nLeaseDuration: 8 * beat,\nRenewDeadline: 5 * beat,\nRetryPeriod: beat,\n}\n"}, verify.Request{Pause: "40s", Outage: "20s"}}
+	d := deployment{"k8s", []string{"m.go", "const beat = 2 * time.Second\nvar c = Config{\nLeaseDuration: 8 * beat,\nRenewDeadline: 5 * beat,\nRetryPeriod: beat,\n}\n"}, request.Request{Pause: "40s", Outage: "20s"}}
 	_, got, _ := strings.Cut(summary(verify.Diagnose(t.Context(), d.checked(t))[0]), "8s; ")
 	if want := "m.go:3 LeaseDuration=50 * beat; m.go:4 RenewDeadline=20 * beat; m.go:5 RetryPeriod=8 * time.Second"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
@@ -208,7 +208,7 @@ func TestDiagnoseSuitsTheStricterCheck(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	files := []string{"s.yml", "VisibilityTimeout: 30\n"}
 	job := map[string]string{"job-time": "1s"}
-	mild, strict := deployment{"sqs", files, verify.Request{Pause: "40s", Params: job}}, deployment{"sqs", files, verify.Request{Pause: "100s", Params: job}}
+	mild, strict := deployment{"sqs", files, request.Request{Pause: "40s", Params: job}}, deployment{"sqs", files, request.Request{Pause: "100s", Params: job}}
 	if d := verify.Diagnose(t.Context(), mild.checked(t), strict.checked(t))[0]; !passes(strict.edited(t, d.Edits).checked(t)) {
 		t.Errorf("the stricter check fails with %s", summary(d))
 	}
@@ -219,8 +219,8 @@ func TestDiagnoseChecksThatShareFiles(t *testing.T) {
 	base := []string{"v.yaml", election("15s", "10s", "2s")}
 	withOverlay := append(slices.Clone(base), "prod.yaml", "leaseDuration: 30s\n")
 	for name, all := range map[string][]deployment{
-		"an overlay that passes inherits the deadline": {{"k8s", base, verify.Request{Outage: "30s"}}, {"k8s", withOverlay, verify.Request{Pause: "20s"}}},
-		"two failures on one line":                     {{"k8s", base, verify.Request{Pause: "20s"}}, {"k8s", base, verify.Request{Pause: "60s"}}},
+		"an overlay that passes inherits the deadline": {{"k8s", base, request.Request{Outage: "30s"}}, {"k8s", withOverlay, request.Request{Pause: "20s"}}},
+		"two failures on one line":                     {{"k8s", base, request.Request{Pause: "20s"}}, {"k8s", base, request.Request{Pause: "60s"}}},
 	} {
 		if name != "two failures on one line" && !effort.Includes(t, effort.Exhaustive) {
 			continue
@@ -236,7 +236,7 @@ func TestDiagnoseChecksThatShareFiles(t *testing.T) {
 			}
 		}
 	}
-	slow, fast := deployment{"k8s", base, verify.Request{Pause: "60s"}}.checked(t), deployment{"k8s", base, verify.Request{MaxFailover: "30s"}}.checked(t)
+	slow, fast := deployment{"k8s", base, request.Request{Pause: "60s"}}.checked(t), deployment{"k8s", base, request.Request{MaxFailover: "30s"}}.checked(t)
 	fast.Name = "takeover"
 	if d := verify.Diagnose(t.Context(), slow, fast)[0]; d.Edits != nil || !strings.Contains(d.Obstacle, "fail the check takeover") {
 		t.Errorf("checks that contradict each other: %s", summary(d))
@@ -244,7 +244,7 @@ func TestDiagnoseChecksThatShareFiles(t *testing.T) {
 }
 
 func TestDiagnoseRespectsFailOnAndTime(t *testing.T) {
-	c := deployment{"sqs", []string{"s.yml", "VisibilityTimeout: 30\n"}, verify.Request{Pause: "40s", Params: map[string]string{"job-time": "0s"}}}.checked(t)
+	c := deployment{"sqs", []string{"s.yml", "VisibilityTimeout: 30\n"}, request.Request{Pause: "40s", Params: map[string]string{"job-time": "0s"}}}.checked(t)
 	over, cancel := context.WithDeadline(t.Context(), time.Time{})
 	defer cancel()
 	if d := verify.Diagnose(over, c)[0]; d.Edits != nil || d.Obstacle != "the time was up" {

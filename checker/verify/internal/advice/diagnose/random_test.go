@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
@@ -57,7 +58,7 @@ var randomProducts = []struct {
 	{"sqs", []string{"visibility_timeout_seconds"}, false, []notation{{"main.tf", "resource \"aws_sqs_queue\" \"jobs\" {\n", "}", format("  %s = %d", 1)}}},
 }
 
-func randomDeployment(r *rand.Rand, product int) (d deployment, stretched verify.Request) {
+func randomDeployment(r *rand.Rand, product int) (d deployment, stretched request.Request) {
 	p := randomProducts[product]
 	n := p.notations[r.IntN(len(p.notations))]
 	text, seconds := n.head, 10+r.IntN(50)

@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
 
-func plan(t *testing.T, protocol string, req verify.Request) *verify.Plan {
+func plan(t *testing.T, protocol string, req request.Request) *verify.Plan {
 	t.Helper()
 	target, err := verify.Open(protocol)
 	if err != nil {
@@ -25,7 +26,7 @@ func plan(t *testing.T, protocol string, req verify.Request) *verify.Plan {
 }
 
 // check returns the report of a protocol, with its advice.
-func check(t *testing.T, protocol string, req verify.Request) *report.Report {
+func check(t *testing.T, protocol string, req request.Request) *report.Report {
 	t.Helper()
 	p := plan(t, protocol, req)
 	r, err := p.Check(t.Context())
@@ -39,7 +40,7 @@ func check(t *testing.T, protocol string, req verify.Request) *report.Report {
 }
 
 // explain returns the table of a protocol for some faults.
-func explain(t *testing.T, protocol string, req verify.Request) *report.Exposure {
+func explain(t *testing.T, protocol string, req request.Request) *report.Exposure {
 	t.Helper()
 	e, err := plan(t, protocol, req).Explain(t.Context())
 	if err != nil {
@@ -50,7 +51,7 @@ func explain(t *testing.T, protocol string, req verify.Request) *report.Exposure
 
 // A repair can open a hole of its own, so it is also tried under the faults that the lock withstands.
 func TestRepairIsTriedUnderEveryFault(t *testing.T) {
-	e := explain(t, "ttl", verify.Request{})
+	e := explain(t, "ttl", request.Request{})
 	if e.Fix == nil || !e.Fix.Fencing {
 		t.Fatalf("want fencing, got %+v", e)
 	}
@@ -68,7 +69,7 @@ func TestRepairIsTriedUnderEveryFault(t *testing.T) {
 // A paused client keeps its session lock, so only the other faults let two jobs read the same value.
 func TestReadingJobIsTriedUnderEachFaultOfASafe(t *testing.T) {
 	for faults, want := range map[string]report.Outcome{"pause": report.Harmless, "pause,restart": report.Breaks} {
-		r := check(t, "pg-advisory", verify.Request{Faults: faults, Fencing: true})
+		r := check(t, "pg-advisory", request.Request{Faults: faults, Fencing: true})
 		if got := r.Exposure.Reading; r.Violation() != nil || got == nil || got.Outcome != want {
 			t.Errorf("--faults %s: the verdict is %v and the job that reads %+v, want SAFE and %v", faults, r.Result.Verdict, got, want)
 		}
@@ -78,7 +79,7 @@ func TestReadingJobIsTriedUnderEachFaultOfASafe(t *testing.T) {
 // A restart repeats a token, which fenced reads do not repair, so the advice shows whether it was tried.
 func TestFencedReadsAreTriedUnderEachFaultThatIsNotCovered(t *testing.T) {
 	for covered, want := range map[string]string{"crash": "", "restart": "--reads fenced"} {
-		p := plan(t, "ttl-fencing", verify.Request{Faults: "pause"})
+		p := plan(t, "ttl-fencing", request.Request{Faults: "pause"})
 		e, err := new(verify.Advisor).Advise(t.Context(), p, []string{"crash", "restart"}, []string{covered}, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -92,7 +93,7 @@ func TestFencedReadsAreTriedUnderEachFaultThatIsNotCovered(t *testing.T) {
 func TestTableDoesNotDependOnWorkers(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	with := func(workers int64) *report.Exposure {
-		req := verify.Request{Faults: "pause,delay"}
+		req := request.Request{Faults: "pause,delay"}
 		req.Workers = workers
 		return explain(t, "ttl", req)
 	}
@@ -109,7 +110,7 @@ func TestTableDoesNotDependOnWorkers(t *testing.T) {
 
 func TestShortAdviceOmitsOnlyTheReadingJobOfTheFix(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	got, want := check(t, "ttl", verify.Request{ShortAdvice: true}).Exposure, check(t, "ttl", verify.Request{}).Exposure
+	got, want := check(t, "ttl", request.Request{ShortAdvice: true}).Exposure, check(t, "ttl", request.Request{}).Exposure
 	if job := want.Fix.Reading; job == nil || job.Outcome != report.Harmless || job.Flags != "--reads fenced" {
 		t.Fatalf("the job that reads is %+v", job)
 	}
@@ -121,7 +122,7 @@ func TestShortAdviceOmitsOnlyTheReadingJobOfTheFix(t *testing.T) {
 // A check shows the violation that a flag causes, although the lock's own race is more severe.
 func TestRepairAnswersTheViolationThatACheckShows(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	req := verify.Request{Faults: "pause", Params: map[string]string{"release": "two-step"}}
+	req := request.Request{Faults: "pause", Params: map[string]string{"release": "two-step"}}
 	r := check(t, "ttl", req)
 	if r.Violation().CausedBy == "" {
 		t.Fatal("no flag is blamed")
@@ -142,7 +143,7 @@ func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
 		if err := os.WriteFile(file, []byte("RedisLockRegistry registry;\n"+code), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		r := check(t, "spring-redis", verify.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
+		r := check(t, "spring-redis", request.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
 		if lease := r.Exposure.Lease; lease == nil || lease.Option != want {
 			t.Errorf("%s: got %+v, want %s", code, lease, want)
 		}
@@ -153,7 +154,7 @@ func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
 	if err := os.WriteFile(file, []byte("import redis\nr.set('job', t, nx=True, ex=30)"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	r := check(t, "redis", verify.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
+	r := check(t, "redis", request.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
 	if lease := r.Exposure.Lease; lease == nil || lease.Option != "PX" {
 		t.Errorf("for Redis: got %+v", lease)
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify/internal/advicetest"
 )
 
@@ -22,7 +22,7 @@ rule "Late" busy ==> begin error "late"; end;
 
 // A limit on the depth rules out leaps, so an hour of heartbeats exceeds the search's budget.
 func TestLongJobBeyondItsBudgetChangesNothing(t *testing.T) {
-	request := verify.Request{Timed: true}
+	request := request.Request{Timed: true}
 	request.MaxDepth = new(100_000_000)
 	plan := advicetest.Must(advicetest.Text(fastHeartbeat).Plan(request))
 	result := advicetest.Must(plan.Check(t.Context())).Result
