@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 )
 
 // A Job is a scheduled job or function in a request's config files, or the default of all jobs.

@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/resolve"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/specs"

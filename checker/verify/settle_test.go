@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 	"lockcheck/specs"

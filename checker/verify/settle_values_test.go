@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/specs"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 	"testing/fstest"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/source"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"

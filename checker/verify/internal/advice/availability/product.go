@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	productoptions "lockcheck/checker/config/options"
 	"lockcheck/checker/report/phrase"
-	productoptions "lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/subject/relevance"
 	"lockcheck/model/murphi"

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"lockcheck/checker/verify/internal/config/options"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"

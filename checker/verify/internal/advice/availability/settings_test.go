@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/config/options"
 )
 
 func TestSettingThatNoLoopModelsGivesNoFigure(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"

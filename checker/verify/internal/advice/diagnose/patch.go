@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/configfile"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/textfile"
 	"lockcheck/specs"

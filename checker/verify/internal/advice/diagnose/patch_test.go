@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )

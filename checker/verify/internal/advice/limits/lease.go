@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/checker/verify/internal/sweep"
 	"lockcheck/model/murphi"

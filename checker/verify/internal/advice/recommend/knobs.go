@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"time"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify/internal/advice/availability"
 	"lockcheck/checker/verify/internal/advice/limits"
-	"lockcheck/checker/verify/internal/config/options"
 	"lockcheck/checker/verify/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"

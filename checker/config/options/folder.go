@@ -1,0 +1,391 @@
+package options
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"math"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/textfile"
+	"lockcheck/specs"
+)
+
+// lockcheck cannot know which files a program loads. So one rule covers all that the user has not
+// named: this file looks for the options' names in them, and never takes a value from one.
+
+// maxEntries is the number of files and folders that one search visits.
+const maxEntries = 50_000
+
+// thirdParty names the folders that tools fill with other people's files or with copies.
+var thirdParty = strings.Fields(".git .lockcheck .terraform .venv node_modules target vendor")
+
+// A Folder says where to look for files that the user has not named.
+type Folder struct {
+	Dir     string
+	Exclude []string               // files and folders, with paths that begin as Dir does
+	Skip    func(name string) bool // leaves out more of them; may be nil
+	flat    bool                   // only the files in Dir itself
+}
+
+// A listing is the files that the user has not named.
+type listing struct {
+	config, source []string
+	unreadable     map[string]error // by the name of the file or folder
+}
+
+// listUnnamed lists the files beside the given ones, and those below a folder if it has a Dir.
+func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, error) {
+	var folders []Folder
+	if below.Dir != "" {
+		folders = append(folders, below)
+	}
+	for _, f := range given {
+		if dir := filepath.Dir(f.name); textfile.IsRegular(f.name) && !slices.ContainsFunc(folders, func(in Folder) bool { return in.Dir == dir }) {
+			folders = append(folders, Folder{dir, below.Exclude, below.Skip, true})
+		}
+	}
+	l, seen := &listing{unreadable: map[string]error{}}, map[string]bool{}
+	for _, in := range folders {
+		names, err := textfile.Find(in.Dir, maxEntries, func(name string, isFolder bool) bool {
+			isThisFile := func(g *file) bool { return textfile.Same(name, g.name) }
+			if ctx.Err() != nil || seen[name] || !in.includes(name, isFolder) || slices.ContainsFunc(given, isThisFile) {
+				return false
+			}
+			if !isFolder { // until Find returns it
+				l.unreadable[name] = errors.New("not a regular file inside the folder")
+			} else if _, err := textfile.ReadFile(name, 0); errors.Is(err, fs.ErrPermission) {
+				l.unreadable[name] = fs.ErrPermission
+			}
+			return true
+		})
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range names {
+			delete(l.unreadable, name)
+			seen[name] = true
+			if configfile.IsConfiguration(name) {
+				l.config = append(l.config, name)
+			} else {
+				l.source = append(l.source, name)
+			}
+		}
+	}
+	return l, ctx.Err()
+}
+
+var testSource = regexp.MustCompile(`(?:^|/)(?:test_[^/]*|[^/]*(?:[._](?:test|spec)|Tests?)\.\w+)$`)
+
+func (in Folder) includes(name string, isFolder bool) bool {
+	switch {
+	case slices.Contains(in.Exclude, name) || in.Skip != nil && in.Skip(name):
+		return false
+	case isFolder:
+		return !in.flat && !slices.Contains(thirdParty, path.Base(name)) && !strings.HasSuffix("/"+name, "/build/resources")
+	}
+	return configfile.IsConfiguration(name) || configfile.IsSource(name) && !testSource.MatchString(name)
+}
+
+// parse returns those of the files that mention one of the keys, except lockcheck's own.
+func (l *listing) parse(ctx context.Context, files, keys []string) (all []*file, err error) {
+	for _, name := range files {
+		if ctx.Err() != nil {
+			break
+		}
+		text, err := textfile.ReadFile(name, configfile.MaxSize)
+		if err != nil {
+			l.unreadable[name] = errors.Unwrap(err)
+			continue
+		}
+		if !mentionsAny(text, keys) || ownReport().Match(text[:min(len(text), 1000)]) {
+			continue
+		}
+		f, err := parse(File{Name: name, Text: text})
+		if f == nil {
+			continue
+		}
+		isSuite := f.outline.IsTopLevel("version") && f.outline.IsTopLevel("checks") && strings.Contains(f.text, "protocol")
+		if isSuite {
+			continue
+		}
+		f.invalid, f.later = err != nil, true
+		all = append(all, f)
+	}
+	return all, ctx.Err()
+}
+
+// notSearched names the files that could not be read in a sentence, or returns "".
+func (l *listing) notSearched() string {
+	var all []string
+	for _, name := range slices.Sorted(maps.Keys(l.unreadable)) {
+		all = append(all, fmt.Sprintf("%s (%v)", phrase.Quote(name), l.unreadable[name]))
+	}
+	return listSentence("These files may set an option, but could not be searched", all)
+}
+
+// listSentence returns a sentence with the first items, or "" if there are none.
+func listSentence(opening string, items []string) string {
+	if len(items) == 0 {
+		return ""
+	}
+	return opening + ": " + phrase.First(items, maxChoices) + "."
+}
+
+// ownReport matches the start of the JSON and JUnit files that lockcheck writes.
+var ownReport = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`"schema":\s*"lockcheck/|"(?:name|tool)":\s*"lockcheck\b|<testsuites\b`)
+})
+
+// searchKeys returns the names of the options, and of the keys and variables through which
+// another file can change a setting that is read.
+func (r *reader) searchKeys(read []candidate) (keys []string) {
+	for _, o := range slices.Concat(r.wanted, r.Options) {
+		keys = append(keys, o.Names()...)
+	}
+	for _, c := range read {
+		names := c.Address.Names()
+		if keys = append(keys, cmp.Or(c.Variable, names[0]), names[max(0, len(names)-2)]); c.Part.Kind != "" {
+			keys = append(keys, "op", "patch", "patches")
+		}
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// placesInSources returns the locks of the source files that no check reads: their calls, and the options
+// to which they give a value. Most edits to code change neither.
+func (r *reader) placesInSources(ctx context.Context, l *listing) (all []report.Occurrence, err error) {
+	keys := r.searchKeys(nil)
+	for _, call := range specs.Calls() {
+		if !call.IsOf(r.product) {
+			continue
+		}
+		if n := len(call.Requires); n > 0 { // NX is far rarer than set
+			keys = append(keys, call.Requires[n-1])
+		} else {
+			keys = slices.Concat(keys, call.Names, call.CreatedBy)
+		}
+	}
+
+	for name := range slices.Chunk(l.source, 1) { // only one is in memory at a time
+		files, err := l.parse(ctx, name, keys)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range files {
+			other := r.unnamed(f, nil)
+			other.named = slices.DeleteFunc(other.named, func(c candidate) bool {
+				isInString := c.Expression == nil // such as the SET lock_timeout of each SQL migration
+				return !c.isValid() || c.option.Generic && isInString
+			})
+			_ = other.findLocks() // past its limit, the first are enough
+			for _, p := range other.placesOf(other.named) {
+				p.Selected, p.Group, p.Since = false, "", report.PinsAllLocks
+				all = append(all, p.Occurrence)
+			}
+		}
+	}
+	return all, nil
+}
+
+// unnamed returns a reader of a file that the user has not named. Its options include the
+// variables of the settings that are read, and the keys and patches that would remove those.
+func (r *reader) unnamed(f *file, read []candidate) *reader {
+	other, slots := r.newReader([]*file{f}), map[slot]bool{}
+	for _, c := range read {
+		slots[slotOf(c.Part, c.Address)] = true
+	}
+	_ = other.find(func(c candidate) bool { return slots[slotOf(c.Part, c.Address)] }) // past its limit, the first options are enough
+	defined := indexVariables([]*file{f})
+	add := func(s *configfile.Setting, c candidate) {
+		if !slices.ContainsFunc(other.named, func(d candidate) bool { return d.Key == s.Key }) {
+			other.named = append(other.named, candidate{located: located{s, f}, match: match{option: c.option, unit: c.unit}})
+		}
+	}
+	repeats := func(s *configfile.Setting, c candidate) bool {
+		return slices.ContainsFunc(other.named, func(d candidate) bool { return d.option.Name == c.option.Name && d.Address.Within(s.Address) })
+	}
+	read = read[:min(len(read), maxValues)]
+	for _, c := range read {
+		for _, d := range defined.definitions(c.Variable) {
+			if c.sees(d) && d.Variable != c.Variable {
+				add(d.Setting, c)
+			}
+		}
+		for address := c.Address.Parent; address != nil && c.in.isLayer(); address = address.Parent {
+			for _, s := range f.settingsAt(c.Part, address) {
+				removes := s.Clears || s.Empty || address == c.Whole
+				if removes && !repeats(s, c) {
+					add(s, c)
+				}
+			}
+		}
+	}
+	for _, s := range f.patches() {
+		for _, c := range read {
+			if f.patchTouches(s, c) && !repeats(s, c) {
+				add(s, c)
+			}
+		}
+	}
+	return other
+}
+
+// warnOfUnnamedFiles says what a result assumes if no gate has pinned its keys.
+func (v *view) warnOfUnnamedFiles() {
+	read := v.inForce(v.kept)
+	ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(v.Timeout, math.MaxInt64))
+	defer cancel()
+	var files []*file
+	l, err := listUnnamed(ctx, v.files, Folder{})
+	if err == nil {
+		files, err = l.parse(ctx, l.config, v.searchKeys(read))
+		if text := l.notSearched(); text != "" {
+			v.warn(text, "If you deploy one of them, check it too.")
+		}
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = errors.New("the time was up")
+	}
+	if err != nil {
+		v.addCaveat(string(report.CaveatConfig), "The files beside these were not searched: "+err.Error()+".")
+	}
+	var others []string
+	for _, f := range files {
+		changes := v.changesAmong(v.unnamed(f, read).named)
+		if len(changes) > 0 && !v.loaded[f.name] && !v.doubtOverlay(changes) {
+			others = append(others, changes[0].origin())
+		}
+	}
+	if text := listSentence("A file that was not checked has another value", others); text != "" {
+		v.warn(text, "If you deploy that file, check it too.")
+	}
+	if len(v.Sources) > 0 {
+		clause := "your program reads the keys in " + phrase.And(v.fileNames()) + ", and that nothing overrides them"
+		v.Caveats = append(v.Caveats, specs.Caveat{Kind: string(report.CaveatConfig), Text: "This assumes that " + clause + ".", Brief: clause})
+	}
+}
+
+// doubtOverlay adds the values that the program gets if the file of some settings is an overlay of the single
+// given one. It reports false if the user has stated the deployment, or if the file is about another lock.
+func (v *view) doubtOverlay(changes []candidate) bool {
+	c := changes[0]
+	given, overlay := v.files[0], c.in
+	if len(v.files) > 1 || v.selection.profiles != nil || len(v.Doubts) >= maxValues {
+		return false
+	}
+
+	// As values.yaml is to values-prod.yaml, the file may be the base instead.
+	layers := []*file{given, overlay}
+	if variant, ok := strings.CutPrefix(stemOf(given.name), stemOf(overlay.name)); ok && strings.IndexAny(variant, "-._") == 0 {
+		layers = []*file{overlay, given}
+	}
+	var files []File
+	var arguments []string
+	noPins := map[string]bool{} // as in a gate, the folder is then not searched again
+	for _, f := range layers {
+		selectors := slices.DeleteFunc(slices.Clone(given.selectors), func(text string) bool { return f != given && lineSelector.MatchString(text) })
+		if len(selectors) == 0 {
+			selectors = []string{""}
+		}
+		for _, text := range selectors {
+			files = append(files, File{Name: f.name, Text: []byte(f.text), Selector: text, Pins: noPins})
+			arguments = append(arguments, strings.TrimSuffix(f.name+"#"+text, "#"))
+		}
+	}
+
+	trial, _ := v.Translate(v.params) // it has accepted them before
+	trial.Timeout = v.Timeout
+	if trial.ReadFiles(files) != nil {
+		return v.doubtRefusedOverlay(changes, layers[0] == overlay)
+	}
+
+	d := c.doubtBeside(given)
+	ifDeployed := "use " + report.ConfigFlags(arguments)
+	isPatch := func(d Doubt) bool {
+		return d.added != nil && d.added[0].Patches != nil && d.added[0].in.name == overlay.name
+	}
+	switch i := slices.IndexFunc(trial.Doubts, isPatch); {
+	case i >= 0:
+		ifDeployed = trial.Doubts[i].Answer
+	case sameFlags(trial.Flags(), v.Flags()) && sameFlags(trial.LoopOptions, v.LoopOptions):
+		return layers[0] == overlay
+	default:
+		d.Flags, d.LoopOptions = trial.Flags(), trial.LoopOptions
+	}
+	d.Answer = "if you deploy it, " + ifDeployed + ", and otherwise use " + given.asStdin()
+	v.addDoubt(d)
+	return true
+}
+
+// doubtRefusedOverlay handles a file that cannot be read together with the given one, as when it sets an
+// option under another key. Either value may then reach the program.
+func (v *view) doubtRefusedOverlay(changes []candidate, isBase bool) bool {
+	given := v.files[0]
+	if given.Code { // no file overrides a literal
+		return false
+	}
+	changes = slices.DeleteFunc(slices.Clone(changes), func(c candidate) bool {
+		overrides := func(d candidate) bool { return slotOf(d.Part, d.Address) == slotOf(c.Part, c.Address) }
+		sharesComponent := func(d candidate) bool { return !v.apart(c, d) }
+		namesItsLock := c.Part.Kind != "" || given.selectors != nil
+		return isBase && slices.ContainsFunc(v.kept, overrides) || namesItsLock && !slices.ContainsFunc(v.kept, sharesComponent)
+	})
+	for _, added := range combinations(changes) {
+		d := added[0].doubtBeside(given)
+		d.Answer = "if it applies, " + giveValues(added...) + ", and otherwise use " + given.asStdin()
+		d.lost, d.added = added, slices.DeleteFunc(slices.Clone(added), candidate.restoresDefault)
+		v.addDoubt(d)
+	}
+	return len(changes) > 0
+}
+
+// restoresDefault reports whether an overlay's setting only removes the option, or the list that holds it.
+func (c candidate) restoresDefault() bool {
+	replacesList := c.Kind == configfile.Collection && !c.certain
+	return c.Patches == nil && (c.Null || c.Empty || replacesList)
+}
+
+// doubtBeside returns the doubt about the whole file of a setting.
+func (c candidate) doubtBeside(given *file) Doubt {
+	d := c.doubt(c.keyName() + c.shown() + " is in a file beside " + phrase.Quote(given.name))
+	d.Places[0].Line = 0
+	return d
+}
+
+func stemOf(name string) string { return strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)) }
+
+func (v *view) changesAmong(settings []candidate) []candidate {
+	return slices.DeleteFunc(slices.Clone(settings), func(c candidate) bool { return !v.changesResult(c) })
+}
+
+// changesResult reports whether a setting of another file differs from the value that is checked.
+func (v *view) changesResult(c candidate) bool {
+	affectsCheck := len(flagsOf(*c.option)) > 0 || c.option.Loop || c.isRequired()
+	if !affectsCheck || v.isGiven(*c.option) {
+		return false
+	}
+	i := slices.IndexFunc(v.kept, func(d candidate) bool { return d.option.Name == c.option.Name })
+	switch {
+	case c.isRequired() && c.Kind == configfile.Literal && !c.Clears:
+		return !c.isValid()
+	case !c.isValid():
+		return i >= 0 && (c.Clears || c.Empty || c.Patches != nil || c.Kind == configfile.Collection)
+	case i < 0:
+		return !v.isDefault(c)
+	}
+	c.option = v.kept[i].option
+	return clash(c, v.kept[i])
+}

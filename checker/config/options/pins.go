@@ -1,0 +1,383 @@
+package options
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
+	"lockcheck/specs"
+)
+
+// The other files of this package guess which keys a program reads. A gate records the user's
+// answer for each place where an option's name occurs, and this file lists those places.
+
+// A Reading is the settings and the files of one check.
+type Reading struct {
+	*Settings
+	Files []File
+}
+
+// Occurrences returns the places in the files of some checks of one product, then those in the
+// files beside these and below a folder. The caveats name the files that may have more.
+func Occurrences(ctx context.Context, checks []Reading, below Folder) (all []report.Occurrence, caveats report.CaveatList, err error) {
+	var given []*file
+	var read []candidate
+	var r *reader
+	index := map[[2]string]int{}
+	for _, check := range checks {
+		if r, err = check.unpinned(check.Files); err != nil {
+			return nil, nil, err
+		}
+		places, named := r.occurrences(), r.named
+		for _, f := range r.files {
+			whole := *f // applyPins removes settings
+			given = append(given, &whole)
+		}
+		pinned := r.applyPins()
+		isRead := pinned.isRead()
+		for _, pin := range pinned.doubtPins {
+			places = append(places, place{Occurrence: pin})
+		}
+		for _, c := range named {
+			if isRead(c) {
+				read = append(read, c)
+			}
+		}
+		for _, p := range places {
+			id := [2]string{p.File, p.Key}
+			if _, known := index[id]; !known {
+				index[id], all = len(all), append(all, p.Occurrence)
+			}
+			o := &all[index[id]]
+			o.Group = cmp.Or(o.Group, p.Group)
+			o.Selected, o.Read = o.Selected || p.Selected, o.Read || p.Selected && !p.IsDoubt && isRead(p.candidate)
+		}
+	}
+	l, err := listUnnamed(ctx, given, below)
+	if err != nil {
+		return nil, nil, err
+	}
+	others, err := l.parse(ctx, l.config, r.searchKeys(read))
+	for _, f := range others {
+		if ctx.Err() != nil {
+			return nil, nil, ctx.Err()
+		}
+		for _, p := range r.unnamed(f, read).occurrences() {
+			p.Selected, p.Group = false, ""
+			all = append(all, p.Occurrence)
+		}
+	}
+	if names := conditionNames(slices.Concat(given, others), all); names != nil && err == nil {
+		var keys []string
+		for _, name := range names {
+			keys = append(keys, name[strings.IndexByte(name, '.')+1:])
+		}
+		others, err = l.parse(ctx, l.config, keys)
+		all = withSwitches(all, slices.Concat(given, others), names)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	inSources, err := r.placesInSources(ctx, l)
+	if text := l.notSearched(); text != "" {
+		const fix = "Add each to the config of a check, or list it under exclude."
+		caveats = append(caveats, report.Caveat{Kind: report.CaveatConfig, Text: text + " " + fix, Fix: fix})
+	}
+	return append(all, inSources...), caveats, err
+}
+
+// conditionNames returns the dotted names in the conditions around the places in templates.
+func conditionNames(files []*file, places []report.Occurrence) (names []string) {
+	for _, f := range files {
+		for _, o := range places {
+			if o.File == f.name && !f.Code {
+				names = append(names, dottedName.FindAllString(f.conditionsAt(o.Line), -1)...)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return !strings.Contains(name, ".") })
+}
+
+// withSwitches adds the booleans that some names of conditions end in, as Values.a.on does in a.on.
+// One of those can turn an option off without touching its place.
+func withSwitches(all []report.Occurrence, files []*file, names []string) []report.Occurrence {
+	known := map[[2]string]bool{}
+	for _, o := range all {
+		known[[2]string{o.File, o.Key}] = true
+	}
+	for s := range settingsIn(files) {
+		id, value := [2]string{s.in.name, s.in.placeKeys()[s.Key]}, cmp.Or(strings.ToLower(s.Value), "null")
+		if isSwitch := s.Null || value == "true" || value == "false"; isSwitch && !known[id] && slices.ContainsFunc(names, func(name string) bool {
+			_, path, _ := strings.Cut(name, ".")
+			return path == s.Address.String()
+		}) {
+			known[id], all = true, append(all, report.Occurrence{File: s.in.name, Key: id[1] + ", as a condition", Line: s.Line, Value: value, Template: true})
+		}
+	}
+	return all
+}
+
+// applyPins returns a reader without the settings that the files' pins ignore.
+func (r *reader) applyPins() *reader {
+	if r.files[0].pins == nil {
+		return r
+	}
+	for _, f := range r.files {
+		keys := f.placeKeys()
+		f.confirmed, f.ignored, f.slots = map[*configfile.Key]bool{}, map[*configfile.Key]bool{}, nil
+		for key, place := range keys {
+			if read, pinned := f.pins[place]; pinned {
+				f.confirmed[key], f.ignored[key] = read, !read
+			}
+		}
+		f.Settings = slices.DeleteFunc(slices.Clone(f.Settings), func(s configfile.Setting) bool { return f.ignored[s.Key] })
+	}
+	pinned := r.newReader(r.files)
+	_ = pinned.findAndSelect() // the selectors were valid for the whole files
+	return pinned
+}
+
+// isRead returns a test for the settings whose values reach the check, unless a later file overrides them.
+func (r *reader) isRead() func(candidate) bool {
+	read := map[*configfile.Key]bool{}
+	for _, c := range slices.Concat(r.named, r.lenientOptions()) {
+		read[c.Key] = r.isSelected(c)
+	}
+	leases := map[*configfile.Key]*configfile.Key{} // by the key of the same argument, whose pin must agree
+	for _, l := range r.locks {
+		read[l.Key] = r.isSelected(l.call()) && !l.ignored
+		if _, isOption := read[l.Twin]; !isOption {
+			leases[l.Twin] = l.key
+		}
+	}
+	v, err := r.agreedView()
+	if err == nil {
+		_ = r.readView(v, false) // it finds the doubts, and the check reports its error
+	}
+	return func(c candidate) bool {
+		key := cmp.Or(leases[c.Key], c.Key)
+		return read[key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)] && !v.unread[key])
+	}
+}
+
+func (r *reader) isSelected(c candidate) bool {
+	active, _ := r.activate(r.selection.profiles)
+	open := c.Part.Profiles() != nil && r.unselected(r.profiles) != nil || c.Part.Platforms() != nil && r.unselected(r.platforms) != nil
+	return r.selection.keeps(c) && (open || c.Part.Applies(active))
+}
+
+// A place is an occurrence, and its setting if it has one.
+type place struct {
+	report.Occurrence
+	candidate candidate
+}
+
+// occurrences returns the places in the reader's files, each file's by line.
+func (r *reader) occurrences() []place {
+	return r.placesOf(slices.Concat(r.named, r.doubtful, r.mentions, r.lenientOptions(), r.misspelled()))
+}
+
+// placesOf returns the places of some settings, and those that no setting stands for.
+func (r *reader) placesOf(settings []candidate) (all []place) {
+	for _, f := range r.files {
+		var own []place
+		// The command line of a given resource is no place, since a pin must not undo what it overrides.
+		settings = append(settings, slices.DeleteFunc(patchesOf(f, r.named[:min(len(r.named), maxValues)]), func(c candidate) bool { return c.Key.Name != "patch" && !isEmbedded(c.Setting) })...)
+		keys := f.placeKeys()
+		lines := strings.Split(f.text, "\n")
+		seen := map[string]bool{}
+		for _, c := range settings {
+			if key := keys[c.Key]; c.in == f && !seen[key] {
+				seen[key] = true
+				o := report.Occurrence{File: f.name, Key: key, Line: c.Line, Selected: r.isSelected(c)}
+				o.Value, o.Template = c.fingerprint(lines[min(c.Line, len(lines))-1])
+				if c.certain && o.Selected {
+					o.Group, _ = Respell(key, *c.option, specs.Option{Name: "any option"})
+				}
+				own = append(own, place{o, c})
+			}
+		}
+		own = r.withCalls(f, own)
+		own = append(own, r.inText(f, lines, own)...)
+		slices.SortStableFunc(own, func(a, b place) int { return a.Line - b.Line })
+		all = append(all, own...)
+	}
+	return all
+}
+
+// withCalls adds the locks of a file that have no lease, and says since when gates pin the leases of the others.
+func (r *reader) withCalls(f *file, places []place) []place {
+	since := map[*configfile.Key]int{}
+	for _, l := range slices.Concat(r.locks, r.foreignLocks(f)) {
+		switch {
+		case l.in != f:
+		case l.Lease == nil || l.option == nil:
+			value := cmp.Or(l.Written, leaseStates[l.State])
+			o := report.Occurrence{File: f.name, Key: f.placeKeys()[l.Key], Line: l.Line, Value: value, Selected: r.isSelected(l.call()), Since: report.PinsAllLocks}
+			places = append(places, place{o, l.call()})
+		case l.BesideLock:
+			since[l.Lease.Key] = report.PinsAllLocks
+		default:
+			since[l.Lease.Key] = report.PinsLeases
+		}
+	}
+	for i, p := range places {
+		places[i].Since = cmp.Or(p.Since, since[p.candidate.Key])
+	}
+	return places
+}
+
+// leaseStates holds the value in the pin of a lock without a lease.
+var leaseStates = map[configfile.LeaseState]string{
+	configfile.LeaseAbsent: "none", configfile.LeaseUnsure: "none", configfile.LeaseHidden: "hidden",
+	configfile.LeaseSetLater: "set later", configfile.LeaseUnread: "unread",
+}
+
+// misspelled returns the keys that are nearly the name of a duration.
+func (r *reader) misspelled() (all []candidate) {
+	for c := range r.candidates {
+		if c.option != nil || len(c.key.words) == 0 {
+			continue
+		}
+		last := c.key.words[c.key.keyStart(len(c.key.words)-1):]
+		if i := slices.IndexFunc(r.wanted, func(o specs.Option) bool {
+			return !o.Generic && o.Flag != "" && plausible(o, *c.Setting) &&
+				slices.ContainsFunc(o.Names(), func(name string) bool { return extends(last, name) || misspells(last, name) })
+		}); i >= 0 {
+			c.option = &r.wanted[i]
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+var (
+	action      = regexp.MustCompile(`\{\{.*?\}\}|<%.*?%>`)
+	plainValue  = regexp.MustCompile(`^\{\{-?\s*([$\w.]+)\s*(?:\|\s*quote\s*)?-?\}\}$`)
+	opensBlock  = regexp.MustCompile(`^\{\{-?\s*(?:if|else|with|range|/\*)`)
+	lineComment = regexp.MustCompile(`\s+#\s[^"'{}]*$`)
+	dottedName  = regexp.MustCompile(`[A-Za-z][\w.-]*`)
+)
+
+// fingerprint returns a text that changes with the setting's value, and shows it only if it is
+// no secret. It also reports whether a template fills the value in.
+func (c candidate) fingerprint(line string) (value string, templated bool) {
+	line = lineComment.ReplaceAllString(line, "")
+	actions := action.FindAllString(line, -1)
+	switch {
+	case c.calculated: // as suites of 0.13.0 have it
+	case c.isValid() && !c.option.Anything && (c.Kind != configfile.Fallback || c.Variable == ""):
+		return cmp.Or(c.duration(), c.Value), false
+	case c.Null || c.Empty:
+		return "null", false
+	case c.Kind == configfile.Placeholder && c.Variable != "":
+		return "$" + c.Variable, false
+	case c.Kind == configfile.Placeholder && len(actions) == 1 && plainValue.MatchString(actions[0]) && strings.HasSuffix(strings.TrimRight(line, `"' `), actions[0]):
+		return plainValue.FindStringSubmatch(actions[0])[1], true
+	case c.Value != "" || c.Strings != nil:
+		return configfile.Digest(fmt.Sprint(c.Variable, c.Value, c.Strings)), false
+	}
+	return digestOfLine(line), actions != nil
+}
+
+func digestOfLine(line string) string {
+	return configfile.Digest(strings.Join(strings.Fields(line), ""))
+}
+
+// inText returns the names that are in no setting, because they are inside a template's action
+// or in a file that cannot be parsed.
+func (r *reader) inText(f *file, lines []string, known []place) (all []place) {
+	count := map[string]int{}
+	for i, line := range lines {
+		text := line
+		if !f.invalid {
+			text = strings.Join(slices.DeleteFunc(action.FindAllString(line, -1), opensBlock.MatchString), " ")
+		}
+		isComment := strings.HasPrefix(strings.TrimSpace(line), "#")
+		onThisLine := func(p place) bool { return p.Line == i+1 }
+		if text == "" || f.Code || isComment || slices.ContainsFunc(known, onThisLine) {
+			continue
+		}
+		for _, name := range dottedName.FindAllString(text, -1) {
+			if r.match(newKey(&configfile.Key{Name: name}), f).certain {
+				all = append(all, place{Occurrence: report.Occurrence{File: f.name, Key: numbered(count, name+f.conditionsAt(i+1)), Line: i + 1, Value: digestOfLine(line), Template: true}})
+				break
+			}
+		}
+	}
+	return all
+}
+
+// placeKeys names each setting by its resource, its keys and its conditions. No name holds a
+// line or a position in a list, so it outlasts edits elsewhere.
+func (f *file) placeKeys() map[*configfile.Key]string {
+	if f.keys != nil {
+		return f.keys
+	}
+	f.keys = map[*configfile.Key]string{}
+	values, collections := map[string]int{}, map[string]int{}
+	for i := range f.Settings {
+		s := &f.Settings[i]
+		if s.Kind == configfile.Collection {
+			f.keys[s.Key] = numbered(collections, f.placeName(s)+f.conditionsAt(s.Line)+" (all)")
+		} else {
+			f.keys[s.Key] = numbered(values, f.placeName(s)+f.conditionsAt(s.Line))
+		}
+	}
+	for _, call := range f.Locks {
+		if call.Lease != nil {
+			f.keys[call.Lease.Key] = numbered(values, f.placeName(call.Lease)+report.CallPlace+f.conditionsAround(call))
+		}
+		f.keys[call.Key] = numbered(values, f.placeName(&call.Setting)+", a lock"+f.conditionsAround(call))
+	}
+	return f.keys
+}
+
+// placeName returns the name of a setting without the conditions of code or a template.
+func (f *file) placeName(s *configfile.Setting) string {
+	var names []string
+	for _, segment := range s.Address.Segments() {
+		if segment.Name != "" && (!segment.InList || !isNumber(segment.Name)) {
+			names = append(names, cmp.Or(segment.Pinned, segment.Name))
+		}
+	}
+	if last := len(names) - 1; f.Code && last > 0 { // the label of "o.ttl = 5" repeats its name
+		names = append(slices.DeleteFunc(slices.Clone(names[:last]), func(name string) bool { return name == names[last] }), names[last])
+	}
+	key := strings.Join(names, ".")
+	if s.Part.Kind != "" {
+		key = cmp.Or(append(s.Part.ResourceNames(), s.Part.Kind)...) + " " + strings.TrimPrefix(key, "spec.template.spec.")
+	}
+	if condition := s.Part.Condition(); condition != "" {
+		key += ", for " + condition
+	}
+	return key
+}
+
+func (f *file) conditionsAt(line int) string { return joinConditions(f.conditions()[line]) }
+
+// conditionsAround leaves out a condition that is the call itself, as in "if r.set(key, ex=5)".
+// The place would otherwise change with its value.
+func (f *file) conditionsAround(call *configfile.LockCall) string {
+	isCall := func(condition string) bool { return strings.Contains(condition, call.Key.Name+"(") }
+	return joinConditions(slices.DeleteFunc(slices.Clone(f.conditions()[call.Line]), isCall))
+}
+
+func joinConditions(conditions []string) string {
+	return strings.Join(append([]string{""}, conditions...), ", ")
+}
+
+// numbered tells the repetitions of a key apart.
+func numbered(count map[string]int, key string) string {
+	count[key]++
+	if count[key] > 1 {
+		return fmt.Sprintf("%s (%d)", key, count[key])
+	}
+	return key
+}

@@ -1,0 +1,135 @@
+package options
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
+)
+
+// Many programs renew a lock themselves, at an interval for which the product has no option. Files
+// also hold settings that are not in use, so such an interval is not read. This file warns of it.
+
+const renewFlag = "renew"
+
+var (
+	renewalName = regexp.MustCompile(`heartbeat|renew|refresh|keep-?alive`)
+	// renewalWord adds what only keys call a renewal, and no model does.
+	renewalWord = regexp.MustCompile(`(?:` + renewalName.String() + `|extend|extension|watchdog|reacquire)(?:al|s)?$`)
+
+	intervalWords = strings.Fields("interval period every frequency")
+	// fillerWords may stand in the name of a renewal interval, and do not make it another setting.
+	fillerWords = slices.Concat(intervalWords, strings.Fields("time rate delay after in auto default lease lock"))
+)
+
+// warnOfRenewalIntervals names the keys that may hold the value of --renew, and were not read as it.
+func (v *view) warnOfRenewalIntervals() {
+	if !slices.Contains(v.Durations, renewFlag) || v.isGiven(specs.Option{Flag: renewFlag}) {
+		return
+	}
+	main, _ := v.mainOption()
+	accounted := v.accounted()
+	for _, c := range v.lenientOptions() {
+		accounted[c.Key] = true
+	}
+
+	var places []string
+	for c := range v.candidates {
+		if accounted[c.Key] || !v.isRenewalInterval(c, main) || !v.includes(c) {
+			continue
+		}
+		if place := c.place() + ": " + c.path(); !slices.Contains(places, place) && len(places) < maxChoices {
+			places = append(places, place)
+		}
+	}
+	if places == nil {
+		return
+	}
+
+	// No --fail-on rejects this kind, since only the user's code can tell whether the key is in use.
+	v.Caveats = append(v.Caveats, specs.Caveat{
+		Kind: string(report.CaveatCode),
+		Text: phrase.And(places) + " may be a renewal interval, which this check does not use.",
+		Fix:  "If your program renews the lock, give that interval with --" + renewFlag + ".",
+	})
+}
+
+// isRenewalInterval reports whether a setting has the name and a possible value of one. Like any common
+// name, it counts after a mention of the lock, or by itself at the top level or beside an option.
+func (v *view) isRenewalInterval(c candidate, main specs.Option) bool {
+	words := withoutFiller(c.key.words)
+	if !endsInRenewal(words) || !mayBeInterval(c) {
+		return false
+	}
+	if concernsLock(main, c.key.path...) || v.selection.pointsAtKey(c) {
+		return true
+	}
+	own := withoutFiller(splitWords(c.Key.Name))
+	hasOtherWord := slices.ContainsFunc(own, func(word string) bool {
+		return !endsInRenewal([]string{word}) && word != "keep" && word != "alive"
+	})
+	isTopLevel := len(c.Key.Names()) == 1
+	return !hasOtherWord && (isTopLevel || v.parents[c.Key.Parent])
+}
+
+func withoutFiller(words []string) []string {
+	return slices.DeleteFunc(slices.Clone(words), func(word string) bool {
+		return slices.Contains(fillerWords, word) || unitWords[word] != ""
+	})
+}
+
+func endsInRenewal(words []string) bool { return renewalWord.MatchString(strings.Join(words, "-")) }
+
+// mayBeInterval is false for a switch, for the new lease in lock.extend(30), and for the other things
+// that code computes about a renewal, such as the time of the last one.
+func mayBeInterval(c candidate) bool {
+	switch c.Kind {
+	case configfile.Literal, configfile.Fallback:
+		isRenewingCall := c.in.Code && slices.ContainsFunc(specs.Calls(), func(call *specs.Call) bool { return slices.Contains(call.RenewedBy, c.Key.Name) })
+		return startsLikeDuration(c.Value) && c.Value != "0" && !isRenewingCall
+	case configfile.Placeholder:
+		return true
+	case configfile.Computed:
+		return slices.ContainsFunc(c.key.words, func(word string) bool { return slices.Contains(intervalWords, word) })
+	}
+	return false
+}
+
+// asksForRenewal reports whether the request itself says how the lock is renewed.
+func (v *view) asksForRenewal() bool {
+	return slices.ContainsFunc([]string{renewFlag, "renewal", "extend"}, func(flag string) bool { return v.params[flag] != "" })
+}
+
+// markRenewedLeases records at the source of each lease where its lock is renewed. --renew applies to
+// all checked locks, so it marks none unless all of them are.
+func (v *view) markRenewedLeases(covered []lock) {
+	if slices.ContainsFunc(covered, func(l lock) bool { return l.renewalPlace() == "" }) {
+		return
+	}
+	for _, l := range covered {
+		lease, hasLease := v.leases[l.key]
+		if !hasLease {
+			continue
+		}
+		source := lease.source()
+		if i := slices.IndexFunc(v.Sources, func(s report.Source) bool { return samePlace(s, source) }); i >= 0 {
+			v.Sources[i].RenewedAt = l.renewalPlace()
+		}
+	}
+}
+
+// renewalPlace returns where the code renews a lock, or "".
+func (l lock) renewalPlace() string {
+	switch {
+	case l.RenewedAt > 0:
+		return fmt.Sprintf("%s:%d", l.in.name, l.RenewedAt)
+	case l.Spec.Renews == specs.RenewsAlways:
+		return l.call().place()
+	}
+	return ""
+}

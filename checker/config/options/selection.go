@@ -1,0 +1,262 @@
+package options
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
+)
+
+// A selector is the PATH of FILE#PATH: a profile, a subtree, both, or a line.
+type selector struct {
+	text    string
+	profile string
+	subtree *configfile.Selector
+	line    int
+}
+
+var lineSelector = regexp.MustCompile(`^L([1-9]\d{0,8})$`)
+
+// selector parses a text once, since a conflict tries many.
+func (r *reader) selector(f *file, text string) selector {
+	if _, ok := f.parsed[text]; !ok {
+		f.parsed[text] = r.parseSelector(f, text)
+	}
+	return f.parsed[text]
+}
+
+func (r *reader) parseSelector(f *file, text string) selector {
+	sel, steps := selector{text: text}, configfile.Steps(text)
+	if match := lineSelector.FindStringSubmatch(text); match != nil {
+		sel.line, _ = strconv.Atoi(match[1])
+		return sel
+	}
+	length := 0
+	for _, name := range slices.Concat(r.profiles, r.platforms) {
+		own := configfile.Steps(name)
+		isKey := len(own) < len(steps) && f.outline.IsTopLevel(steps[0]) // a profile may be named after the keys that it sets
+		if len(own) > length && configfile.HasSteps(steps, own) && !isKey {
+			sel.profile, length = name, len(own)
+		}
+	}
+	if len(steps) > length {
+		sel.subtree = new(f.outline.Selector(steps[length:]))
+	}
+	return sel
+}
+
+func (sel selector) matches(s *configfile.Setting) bool {
+	if sel.subtree == nil {
+		return false
+	}
+	_, ok := sel.subtree.Match(*s)
+	return ok
+}
+
+// A selection is what the selectors of all files leave of them.
+type selection struct {
+	selectors map[*file][]selector
+	profiles  []string // that are active; nil if none is selected
+	hasJobs   bool     // the product has options for each job
+	// narrowed says of each role whether the selection has a setting in it. The other roles
+	// are not restricted, so that a job keeps its defaults and its queue.
+	narrowed [roleCount]bool
+	// neighbours holds the sections in which a selector names one option's own key. It chooses
+	// among the values of that option, so the section's other options stay unless they are selected elsewhere.
+	neighbours map[neighbourhood]bool
+	subjects   map[string]bool // of the selected settings
+}
+
+type neighbourhood struct {
+	slot
+	extra string
+}
+
+func (c candidate) neighbourhood() neighbourhood {
+	return neighbourhood{slotOf(c.Part, c.Address.Parent), c.extra}
+}
+
+func (r *reader) newSelection(texts map[*file][]string) selection {
+	s := selection{selectors: map[*file][]selector{}, hasJobs: slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return o.PerJob != nil })}
+	for _, f := range r.files {
+		for _, text := range texts[f] {
+			sel := r.selector(f, text)
+			s.selectors[f] = append(s.selectors[f], sel)
+			if sel.profile != "" {
+				s.profiles = append(s.profiles, sel.profile)
+			}
+		}
+	}
+	return s
+}
+
+// narrow works out which roles the selectors restrict.
+func (r *reader) narrow(s *selection) {
+	s.neighbours, s.subjects = map[neighbourhood]bool{}, map[string]bool{}
+	for _, c := range r.named {
+		if s.matches(c.located) {
+			s.narrowed[s.role(c)], s.subjects[subjectOf(c)] = true, true
+		}
+		if s.pointsAtKey(c) && !c.in.Code {
+			s.neighbours[c.neighbourhood()] = true
+		}
+	}
+	for _, f := range r.files {
+		for i := 0; i < len(f.Settings) && s.hasJobs && !s.narrowed[inJob]; i++ { // a job may have no option of its own
+			s.narrowed[inJob] = f.Settings[i].Job != "" && s.matches(located{&f.Settings[i], f})
+		}
+	}
+	if s.narrowed[jobDefault] {
+		s.narrowed[perJob], s.narrowed[inJob] = true, true
+	}
+	if s.narrowed == [roleCount]bool{} {
+		s.narrowed = [roleCount]bool{true, true, true, true}
+	}
+}
+
+func (s *selection) role(c candidate) role {
+	if s.hasJobs && c.Job != "" {
+		return inJob
+	}
+	return c.job
+}
+
+func (s *selection) matches(l located) bool {
+	return slices.ContainsFunc(s.selectors[l.in], func(sel selector) bool { return sel.matches(l.Setting) })
+}
+
+// matchesAny reports whether a selector has a setting in any of the files that it is given for.
+func (s *selection) matchesAny(text string) bool {
+	for f, selectors := range s.selectors {
+		for _, sel := range selectors {
+			for i := 0; i < len(f.Settings) && sel.text == text; i++ {
+				if sel.matches(&f.Settings[i]) {
+					return true
+				}
+			}
+			if sel.text == text && slices.ContainsFunc(f.Locks, func(call *configfile.LockCall) bool { return sel.matches(&call.Setting) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (s *selection) restricts(f *file) bool {
+	return slices.ContainsFunc(s.selectors[f], func(sel selector) bool { return sel.subtree != nil })
+}
+
+// keeps reports whether the subtrees leave a setting in.
+func (s *selection) keeps(c candidate) bool {
+	return !s.restricts(c.in) || !s.narrowed[s.role(c)] || s.matches(c.located) || s.isNeighbour(c)
+}
+
+func (s *selection) isNeighbour(c candidate) bool {
+	return len(s.neighbours) > 0 && c.option != nil && !s.subjects[subjectOf(c)] && s.neighbours[c.neighbourhood()]
+}
+
+// pointsAtKey reports whether a selector ends in the setting's own key.
+func (s *selection) pointsAtKey(c candidate) bool { return s.endsWithin(c, 0) }
+
+// endsWithin reports whether a selector has a setting, and leaves at most that many of its keys below it.
+func (s *selection) endsWithin(c candidate, keys int) bool {
+	return slices.ContainsFunc(s.selectors[c.in], func(sel selector) bool {
+		if sel.subtree == nil {
+			return false
+		}
+		below, ok := sel.subtree.Match(*c.Setting)
+		return ok && below <= keys
+	})
+}
+
+// joins reports whether the user has selected two settings separately, and so says that they
+// belong together.
+func (s *selection) joins(a, b candidate) bool {
+	only := func(a, b candidate) bool {
+		return slices.ContainsFunc(s.selectors[a.in], func(sel selector) bool { return sel.matches(a.Setting) && !sel.matches(b.Setting) })
+	}
+	return only(a, b) && only(b, a)
+}
+
+// pointsAt reports whether a selector names the key or its parent. That makes a generic
+// name the product's.
+func (s *selection) pointsAt(c candidate) bool {
+	return s.pointsAtKey(c) || c.extra == "" && s.endsWithin(c, c.keys)
+}
+
+func (s *selection) hasLine(c candidate) bool {
+	return slices.ContainsFunc(s.selectors[c.in], func(sel selector) bool { return sel.line == c.Line })
+}
+
+func (r *reader) findAndSelect() error {
+	r.selection = r.newSelection(r.selectorsWith(nil))
+	if err := r.find(r.selection.pointsAt); err != nil {
+		return err
+	}
+	if err := r.findLocks(); err != nil {
+		return err
+	}
+	r.narrow(&r.selection)
+	for _, f := range r.files {
+		for _, sel := range r.selection.selectors[f] {
+			if err := r.validate(f, sel); err != nil {
+				return fmt.Errorf("%s: %w", phrase.Quote(f.name+"#"+sel.text), err)
+			}
+		}
+	}
+	return nil
+}
+
+// validate rejects a selector that selects nothing. An overlay need not have the subtree,
+// so it is enough that one of the files with that selector has.
+func (r *reader) validate(f *file, sel selector) error {
+	switch {
+	case sel.line > 0:
+		hasOption := slices.ContainsFunc(r.named, func(c candidate) bool { return c.in == f && c.Line == sel.line })
+		hasLock := slices.ContainsFunc(r.locks, func(l lock) bool { return l.in == f && l.Line == sel.line })
+		if !hasOption && !hasLock {
+			return fmt.Errorf("line %d sets no option", sel.line)
+		}
+		return nil
+	case sel.subtree == nil && sel.profile != "", r.selection.matchesAny(sel.text):
+		return nil
+	}
+	var places []string
+	for _, c := range r.named {
+		if place := c.holder(); c.in == f && place != "" && !slices.Contains(places, place) && len(places) < maxChoices {
+			places = append(places, place)
+		}
+	}
+	hint := ""
+	if places != nil {
+		hint = "; the options are in " + listed(places)
+	}
+	if r.profiles != nil {
+		hint += "; the profiles are " + listed(r.profiles)
+	}
+	return fmt.Errorf("no key, document, profile or job has that name%s", hint)
+}
+
+// holder returns the job, resource or keys that hold a setting, or "".
+func (c candidate) holder() string {
+	if names := c.in.outline.PartNames(c.Part); c.Part.Kind != "" && names != nil {
+		return cmp.Or(c.Job, names[0])
+	}
+	return cmp.Or(c.Job, c.Address.Parent.String())
+}
+
+// distinct returns the first setting with each value, up to one more than is allowed.
+func distinct(all []candidate) (first []candidate) {
+	seen := map[sighting]bool{}
+	for _, c := range all {
+		if !seen[c.sighting()] && len(first) <= maxValues {
+			seen[c.sighting()], first = true, append(first, c)
+		}
+	}
+	return first
+}
