@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -66,4 +67,13 @@ func (e *SpecError) Error() string {
 		return reason
 	}
 	return fmt.Sprintf("%s:%d:%d: %s", at.File, at.Line, at.Col, reason)
+}
+
+// Bug returns err if it is a bug in lockcheck, and otherwise nil. Whatever else is wrong with
+// a changed check only leaves advice undecided; the verdict stands.
+func Bug(err error) error {
+	if errors.As(err, new(*InternalError)) {
+		return err
+	}
+	return nil
 }

@@ -22,8 +22,11 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 	"lockcheck/out"
@@ -105,10 +108,10 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 			t.Fatalf("cannot check %s: %v", name, err)
 		}
 	}
-	target, err := verify.Open(name)
+	target, err := plan.Open(name)
 	must(err)
 	target.AllowBrokenTokens()
-	plan, err := target.Plan(verify.NewRequest(options...))
+	plan, err := verdict.Plan(target, verify.NewRequest(options...))
 	must(err)
 	if plan.Warnings != nil {
 		t.Log(plan.Warnings)
@@ -118,10 +121,10 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 	}
 	ctx, cancel := beforeDeadline(t)
 	defer cancel()
-	r, err := plan.Check(ctx)
+	r, err := verdict.Check(ctx, plan)
 	must(err)
 	if r.Result.Verdict != want {
-		if err := plan.AddRepairs(ctx, r); err != nil {
+		if err := advice.AddRepairs(ctx, plan, r); err != nil {
 			t.Log("cannot check repairs:", err)
 		}
 	}

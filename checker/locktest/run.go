@@ -6,15 +6,15 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/matrix"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // runTable runs the table of "lockcheck compare". baselineFile is the source of req.Stored, or empty.
 func runTable(ctx context.Context, req matrix.Request, baselineFile string) (*Table, error) {
 	// As on the command line, these limits are for all cells together.
 	opt := batch.Options{Workers: int(req.Workers), Memory: req.Memory, Timeout: req.Timeout, Baseline: req.Baseline}
-	ctx, cancel := verify.WithTimeout(ctx, req.Timeout)
+	ctx, cancel := plan.WithTimeout(ctx, req.Timeout)
 	defer cancel()
 
 	req.Expect = report.AnyResult // only a baseline can fail it

@@ -62,12 +62,6 @@ type BaselineCounts struct {
 	Rules       []string       `json:"rules"`  // that fired, sorted
 }
 
-// Reproducible reports whether a result depends only on the request, and not on
-// the clock, the machine or an interruption.
-func Reproducible(r *checker.Result) bool {
-	return r.Limit == nil || !slices.Contains([]string{checker.LimitTime, checker.LimitMemory, checker.LimitDisk, checker.LimitInterrupt}, r.Limit.Kind)
-}
-
 // BaselineOf returns the baseline of a comparison. Every check must have run.
 func BaselineOf(c *Comparison) (*Baseline, error) {
 	b := &Baseline{Schema: BaselineSchema, Checks: []BaselineCheck{}}
@@ -136,7 +130,7 @@ func (s *Stored) newJobGap(k *Compared) string {
 }
 
 func countsOf(res *checker.Result) *BaselineCounts {
-	if !Reproducible(res) {
+	if res.CutShort() {
 		return nil
 	}
 	n := &BaselineCounts{States: res.States, Transitions: res.Transitions, Depth: res.Depth, Traces: tracesOf(res), Rules: []string{}}
@@ -300,7 +294,7 @@ func (s *Stored) compareCounts(res *checker.Result, j *Judgement) {
 
 	// The stored search went further, and the rest of this one might have found a new violation.
 	outgrewLimit := res.Limit != nil && s.Check.decode(propertyNames(res)).leavesUndecided(res)
-	endedEarly := !Reproducible(res) || res.Durations == checker.DurationsUndecided || outgrewLimit
+	endedEarly := res.CutShort() || res.Durations == checker.DurationsUndecided || outgrewLimit
 	if endedEarly && res.Verdict == checker.Unsafe && hasDecision(res, checker.Undecided) {
 		j.Unfinished = true
 		j.Untested = cmp.Or(j.Untested, "it may violate more than the baseline records: "+LimitText(res.Limit))

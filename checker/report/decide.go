@@ -113,7 +113,7 @@ func (e Evidence) resultOf(source int) *checker.Result {
 	}
 
 	last := e.Further[len(e.Further)-1].Result
-	if res.Limit != nil && last != nil && !Reproducible(last) {
+	if res.Limit != nil && last != nil && last.CutShort() {
 		res.Limit = &checker.Limit{Kind: last.Limit.Kind, Value: last.Limit.Value, Depth: res.Limit.Depth}
 	}
 	return res

@@ -6,7 +6,10 @@ import (
 	"log"
 	"time"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -33,15 +36,15 @@ func ExampleTimed() {
 }
 
 func ExamplePlan_Threshold() {
-	target, err := verify.Open("ttl-watchdog")
+	target, err := plan.Open("ttl-watchdog")
 	if err != nil {
 		log.Fatal(err)
 	}
-	plan, err := target.Plan(request.Request{Timed: true, Faults: "pause=1", Params: map[string]string{"max-pause": "12s"}})
+	plan, err := verdict.Plan(target, request.Request{Timed: true, Faults: "pause=1", Params: map[string]string{"max-pause": "12s"}})
 	if err != nil {
 		log.Fatal(err)
 	}
-	t, err := plan.Threshold(context.Background(), verify.Range{Flag: "renew", Step: "1s"})
+	t, err := advice.Threshold(context.Background(), plan, advice.Range{Flag: "renew", Step: "1s"})
 	if err != nil {
 		log.Fatal(err)
 	}

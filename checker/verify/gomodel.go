@@ -7,13 +7,12 @@ import (
 	"reflect"
 	"slices"
 
-	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/internal/gosystem"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify/internal/caveat"
-	"lockcheck/checker/verify/internal/gosystem"
-	"lockcheck/checker/verify/internal/resolve"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/gomodel"
 )
 
@@ -41,94 +40,30 @@ import (
 // the sentences.
 func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Option) (*report.Report, error) {
 	req := NewRequest(options...)
-	if err := cmp.Or(refuseMurphiSettings(req), resolve.Validate(&req)); err != nil {
+	if err := cmp.Or(refuseMurphiSettings(req), request.Validate(&req)); err != nil {
 		return nil, err
 	}
 	loaded, err := gosystem.Load(m)
 	if err != nil {
 		return nil, err
 	}
-	return goCheck{model: loaded, req: req}.run(ctx)
-}
 
-func (c goCheck) run(ctx context.Context) (*report.Report, error) {
-	sys, err := c.system(c.req.Faults)
+	p := plan.GoPlan{Model: loaded, Request: req}
+	sys, err := p.System(req.Faults)
 	if err != nil {
 		return nil, err
 	}
 
-	ctx, cancel := WithTimeout(ctx, c.req.Timeout)
+	ctx, cancel := plan.WithTimeout(ctx, req.Timeout)
 	defer cancel()
-	r, err := c.decide(ctx, sys)
+	r, err := verdict.CheckGoModel(ctx, p, sys)
 	if err != nil {
 		return nil, err
 	}
-	if err := c.addCaveats(sys, r); err != nil {
+	if err := advice.CompleteGoModel(ctx, p, sys, r); err != nil {
 		return nil, err
-	}
-	if note := sys.NoteOnGoals(r); note != "" && !c.isCell() { // a table would repeat it for each column
-		r.Notes = append(r.Notes, note)
-	}
-	if err := c.addAdvice(ctx, sys, r); err != nil {
-		return nil, err
-	}
-	if c.req.Trusts != request.TrustRequest {
-		r.Result = report.WithGaps(r.Result, slices.Concat(c.req.Gaps, caveat.IdleFaultGaps(&c.req, r.IdleFaults))...)
 	}
 	return r, nil
-}
-
-// goHarmStates limits the search for lost data after a lesser violation.
-const goHarmStates = 2_000_000
-
-// decide runs the searches for the verdict and the worst harm.
-func (c goCheck) decide(ctx context.Context, sys *gosystem.System) (*report.Report, error) {
-	r, err := c.search(ctx, sys, c.options())
-	if err != nil {
-		return nil, err
-	}
-	evidence := report.Evidence{Model: r.Model, Own: r.Result}
-
-	// Two holders appear some steps before a stale write, and must not hide it. A table follows up by itself.
-	harm := slices.IndexFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return words.LosesData(p.Name) })
-	harmIsOpen := harm >= 0 && r.Result.Properties[harm].Decision == checker.Undecided
-	if harmIsOpen && endedAtLimit(r, checker.LimitBudget) && !c.isCell() {
-		opt := c.options()
-		opt.Decisive = r.Result.Properties[harm].Name
-		opt.ViolationBudget = goHarmStates
-		longer, err := c.searchAlso(ctx, c.req.Faults, opt)
-		if err != nil {
-			return nil, err
-		}
-		evidence.Further = []report.Finding{{Result: longer, Runs: report.SameRuns}}
-	}
-
-	r.Result, _ = report.Decide(evidence)
-	r.Tool = Tool
-	if endedAtLimit(r, checker.LimitBudget) {
-		r.DecideWith = `verify.Properties("all")`
-	}
-	return r, nil
-}
-
-// addCaveats says what was not tested for the properties that hold, or why a search may never end.
-func (c goCheck) addCaveats(sys *gosystem.System, r *report.Report) error {
-	besideViolation := r.Result.Verdict == checker.Unsafe && r.UpholdsSomething()
-	if r.Result.Verdict == checker.Safe || besideViolation {
-		gosystem.WarnOfUnreached(r)
-		return sys.WarnOfIdleSteps(r, c.isCell())
-	}
-
-	if sys.LoopsUndecided() { // the states are finite, so no field keeps growing
-		r.Notes = append(r.Notes, "The search for loops did not finish. verify.Fair() needs all states and steps in memory.")
-		return nil
-	}
-	if endedAtLimit(r, checker.LimitTime, checker.LimitStates, checker.LimitMemory, checker.LimitDisk) {
-		if note := sys.GrowingField(); note != "" {
-			r.Notes = append(r.Notes, note)
-		}
-	}
-	return nil
 }
 
 // goSettings are the fields of a request that [CheckModel] obeys. RunDir is not among

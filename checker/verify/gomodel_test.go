@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
 	"lockcheck/model/gomodel"
 )
@@ -42,7 +43,7 @@ func TestNamedFaultOfAGoModelMustOccur(t *testing.T) {
 	m.Invariant("always", always)
 
 	for trusts, want := range map[request.Trust]checker.Verdict{0: checker.Incomplete, request.TrustRequest: checker.Safe} {
-		r := must(CheckModel(t.Context(), m, Faults("crash"), func(r *request.Request) { r.Trusts = trusts }))
+		r := plantest.Must(CheckModel(t.Context(), m, Faults("crash"), func(r *request.Request) { r.Trusts = trusts }))
 		if r.Result.Verdict != want {
 			t.Errorf("trust %b: %s, want %s", trusts, r.Result.Verdict, want)
 		}

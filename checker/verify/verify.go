@@ -2,9 +2,15 @@ package verify
 
 import (
 	"context"
+	"errors"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/engine"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 )
 
 // Check checks a library protocol, a product or a model file, as
@@ -12,40 +18,50 @@ import (
 // for each violated property, the repairs that were tried and, for a timed
 // check, the margin.
 func Check(ctx context.Context, name string, options ...Option) (*report.Report, error) {
-	t, err := Open(name)
+	t, err := plan.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	t.AllowBrokenTokens()
-	p, err := t.Plan(NewRequest(options...))
+	p, err := verdict.Plan(t, NewRequest(options...))
 	if err != nil {
 		return nil, err
 	}
-	r, err := p.Check(ctx)
+	r, err := verdict.Check(ctx, p)
 	if err != nil {
 		return nil, err
 	}
 	r.Notes = append(r.Notes, p.FlagWarningsBesideResult()...)
-	if err := p.Complete(ctx, r, Details{Repairs: true, FixBesideSafe: true}); err != nil {
+	if err := advice.Complete(ctx, p, r, advice.Details{Repairs: true, FixBesideSafe: true}); err != nil {
 		return nil, err
 	}
 	return r, nil
 }
 
-// Plan is the second stage of a check: it applies a request to the target. Its error is a [*RequestError]
-// or a [*ModelError]. One about a value in a config file also wraps a [*report.SourceError].
-func (t *Target) Plan(req request.Request) (*Plan, error) { return t.plan(req, nil) }
-
-// plan is Plan. It first offers the resolved plan to reuse, if that is set, which reports
-// whether it supplied the model.
-func (t *Target) plan(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
-	t, read, err := t.prepare(req)
+// Simulate takes random walks through an untimed model. The verdict is UNSAFE or
+// INCOMPLETE, never SAFE. The request must set NoSymmetry, because a walk visits
+// concrete states.
+func Simulate(ctx context.Context, p *plan.Plan, opt engine.WalkOptions) (*report.Report, error) {
+	switch {
+	case p.Request.HasRequirements():
+		return nil, request.RefuseRequirements(&p.Request, "a simulation")
+	case p.Request.Timed:
+		return nil, request.Invalid("timing", "bounded", errors.New("simulate ignores clocks; omit --timing bounded, or use `lockcheck check`"))
+	case p.Symmetry:
+		return nil, request.Invalid("symmetry", "on", errors.New("a simulation needs --symmetry off"))
+	}
+	if err := p.RequireExactClients("simulate"); err != nil {
+		return nil, err
+	}
+	if err := p.Compile(); err != nil {
+		return nil, err
+	}
+	res, walks, err := engine.Simulate(ctx, p.System, p.TraceOptions(), opt)
 	if err != nil {
 		return nil, err
 	}
-	p, err := t.planSettled(Settle(read), reuse)
-	if err == nil && read.Unsettled != nil {
-		p.unsettled = &read
-	}
-	return p, err
+	p.SortBySeverity(res)
+	r := describe.Request(p)
+	r.Result, r.Walks, r.Origin = res, walks, report.Simulated
+	return r, nil
 }

@@ -10,8 +10,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -27,7 +28,7 @@ func TestReleasedSpecWithItsOwnPart(t *testing.T) {
 			t.Run(release+"/"+spec, func(t *testing.T) {
 				effort.SkipBelow(t, effort.Extended)
 				t.Parallel()
-				whole := verify.FromFS(library, spec)
+				whole := plan.FromFS(library, spec)
 				for _, part := range whole.Peek().Sources[1:] {
 					current, _ := fs.ReadFile(specs.Files(), part.Name)
 					_, isRepeated := tested.LoadOrStore([2]string{whole.Peek().Sources[0].Text, part.Text}, true)
@@ -35,7 +36,7 @@ func TestReleasedSpecWithItsOwnPart(t *testing.T) {
 						continue
 					}
 					copies := fstest.MapFS{spec: {Data: []byte(whole.Peek().Sources[0].Text)}, part.Name: {Data: []byte(part.Text)}}
-					needsFencing(t, part.Name, verify.FromFS(copies, spec))
+					needsFencing(t, part.Name, plan.FromFS(copies, spec))
 				}
 			})
 		}
@@ -43,7 +44,7 @@ func TestReleasedSpecWithItsOwnPart(t *testing.T) {
 }
 
 // needsFencing checks that a pause breaks the lock, and that the absence of faults or else fencing saves it.
-func needsFencing(t *testing.T, part string, target *verify.Target) {
+func needsFencing(t *testing.T, part string, target *plan.Target) {
 	t.Helper()
 	unsafe, safe := request.Request{Faults: "pause=1"}, request.Request{Faults: "pause=1", Fencing: true}
 	if target.File == "redlock.murphi" { // it has no token
@@ -52,12 +53,12 @@ func needsFencing(t *testing.T, part string, target *verify.Target) {
 	}
 	unsafe.First = true
 	for want, request := range map[checker.Verdict]request.Request{checker.Unsafe: unsafe, checker.Safe: safe} {
-		p, err := target.Plan(request)
+		p, err := verdict.Plan(target, request)
 		if err != nil {
 			t.Errorf("with %s: %v", part, err)
 			return
 		}
-		r, err := p.Search(t.Context())
+		r, err := verdict.Search(t.Context(), p)
 		noError(t, err)
 		if r.Result.Verdict != want {
 			t.Errorf("with %s: got %v, want %v", part, r.Result.Verdict, want)
@@ -88,7 +89,7 @@ func TestResultNamesTheReleaseOfItsParts(t *testing.T) {
 	current, err := fs.ReadFile(specs.Files(), part)
 	noError(t, err)
 	broken := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, part: {Data: append(current, "const MINE: typo;"...)}}
-	_, err = verify.FromFS(broken, "mine.murphi").Plan(request.Request{})
+	_, err = verdict.Plan(plan.FromFS(broken, "mine.murphi"), request.Request{})
 	if err == nil || strings.Contains(err.Error(), "\n") || !strings.Contains(err.Error(), "typo") {
 		t.Errorf("got the error %v", err)
 	}

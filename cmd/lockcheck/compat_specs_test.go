@@ -11,8 +11,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -37,13 +38,13 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 		for _, name := range names {
 			text, err := fs.ReadFile(archive, name)
 			noError(t, err)
-			stored := verify.FromText(name, string(text))
-			if _, err := stored.Plan(request.Request{Faults: "all"}); err != nil {
+			stored := plan.FromText(name, string(text))
+			if _, err := verdict.Plan(stored, request.Request{Faults: "all"}); err != nil {
 				t.Errorf("%s of %s: %v", name, release, err)
 			}
 
 			read := sourceNames(stored)
-			for _, part := range sourceNames(verify.FromFS(archive, name)) {
+			for _, part := range sourceNames(plan.FromFS(archive, name)) {
 				if !slices.Contains(read, part) {
 					t.Errorf("%s of %s no longer reads %s", name, release, part)
 				}
@@ -53,7 +54,7 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 	}
 }
 
-func sourceNames(t *verify.Target) (names []string) {
+func sourceNames(t *plan.Target) (names []string) {
 	for _, source := range t.Peek().Sources {
 		names = append(names, source.Name)
 	}
@@ -120,10 +121,10 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			spec := releasedText(t, c.release, "zkqueue.murphi") + c.appended
 			copies := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, c.part: {Data: []byte(c.text)}}
-			p, err := verify.FromFS(copies, "mine.murphi").Plan(c.request)
+			p, err := verdict.Plan(plan.FromFS(copies, "mine.murphi"), c.request)
 			noError(t, err)
 			p.Request.Trusts = request.TrustRequest
-			r, err := p.Search(t.Context())
+			r, err := verdict.Search(t.Context(), p)
 			noError(t, err)
 			if r.Result.Verdict != c.want {
 				t.Errorf("got %v, want %v", r.Result.Verdict, c.want)
@@ -182,10 +183,10 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 			if c.moves != "" {
 				copies[moves] = &fstest.MapFile{Data: []byte(c.moves)}
 			}
-			p, err := verify.FromFS(copies, "mine.murphi").Plan(c.request)
+			p, err := verdict.Plan(plan.FromFS(copies, "mine.murphi"), c.request)
 			noError(t, err)
 			p.Request.Trusts = request.TrustRequest
-			r, err := p.Search(t.Context())
+			r, err := verdict.Search(t.Context(), p)
 			noError(t, err)
 			if r.Result.Verdict != c.want {
 				t.Errorf("got %v, want %v", r.Result.Verdict, c.want)
@@ -266,10 +267,10 @@ func TestNewLibraryNamesDoNotStopAStoredModel(t *testing.T) {
 	noError(t, err)
 	noError(t, archive.Close())
 	check := func(own string) (states int64, warnings int) {
-		p, err := verify.FromText("mine.murphi", string(text)+own).Plan(request.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
+		p, err := verdict.Plan(plan.FromText("mine.murphi", string(text)+own), request.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
 		noError(t, err)
 		p.Request.Trusts = request.TrustRequest
-		r, err := p.Check(t.Context())
+		r, err := verdict.Check(t.Context(), p)
 		noError(t, err)
 		if p.Warnings != nil {
 			warnings = len(p.Warnings.Diagnostics)
@@ -307,10 +308,10 @@ func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
 		{map[string]string{"job-time": "20s", "max-pause": "15s", "guard": "reject-lower", "shows": "present-token"}, "no-stale-write", checker.Unsafe},
 	} {
 		req := request.Request{Timed: true, Faults: "pause=1", Params: c.params, Properties: []string{c.property}}
-		p, err := verify.FromText("mine.murphi", string(text)).Plan(req)
+		p, err := verdict.Plan(plan.FromText("mine.murphi", string(text)), req)
 		noError(t, err)
 		p.Request.Trusts = request.TrustRequest
-		r, err := p.Search(t.Context())
+		r, err := verdict.Search(t.Context(), p)
 		noError(t, err)
 		if r.Result.Verdict != c.want {
 			t.Errorf("%v: %v, want %v", c.params, r.Result.Verdict, c.want)

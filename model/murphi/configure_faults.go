@@ -367,3 +367,8 @@ func (c *configurer) freshName(name string) string {
 	}
 	return name
 }
+
+// FaultList writes faults as --faults takes them.
+func FaultList(faults []FaultBudget) string {
+	return FaultSet{Mode: FaultsListed, List: faults}.String()
+}

@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
@@ -30,7 +32,7 @@ func compareMistakes[S any](t *testing.T, mistakes []gomodels.Mistake[S], everyd
 }
 
 func compareMistake[S any](t *testing.T, x gomodels.Mistake[S]) {
-	target, err := verify.Library(x.Protocol)
+	target, err := plan.Library(x.Protocol)
 	noError(t, err)
 
 	broken := x.Broken()
@@ -92,14 +94,14 @@ func violatedInGo[S any](t *testing.T, m *gomodel.Model[S], c check) bool {
 	return violated(t, r, c)
 }
 
-func violatedInLibrary(t *testing.T, target *verify.Target, params map[string]string, c check) bool {
+func violatedInLibrary(t *testing.T, target *plan.Target, params map[string]string, c check) bool {
 	t.Helper()
 	req := request.Request{Params: params}
 	c.configure(&req)
-	plan, err := target.Plan(req)
+	plan, err := verdict.Plan(target, req)
 	noError(t, err)
 
-	r, err := plan.Search(t.Context())
+	r, err := verdict.Search(t.Context(), plan)
 	noError(t, err)
 	return violated(t, r, c)
 }

@@ -6,7 +6,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
@@ -25,7 +27,7 @@ func TestVerdictsAgreeWithTheLibrary(t *testing.T) {
 }
 
 func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params map[string]string) {
-	target, err := verify.Open(protocol)
+	target, err := plan.Open(protocol)
 	noError(t, err)
 	all := locktest.UnsafeModel(t, m)
 	for _, step := range all.Result.Rules {
@@ -45,9 +47,9 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 		t.Run(protocol+"/"+kind, func(t *testing.T) {
 			got, err := verify.CheckModel(t.Context(), m, verify.Faults(kind), verify.Properties(properties...), withoutAdvice)
 			noError(t, err)
-			plan, err := target.Plan(request.Request{Faults: kind, Params: params, Properties: properties, Limits: request.Limits{Selected: true}})
+			plan, err := verdict.Plan(target, request.Request{Faults: kind, Params: params, Properties: properties, Limits: request.Limits{Selected: true}})
 			noError(t, err)
-			want, err := plan.Search(t.Context())
+			want, err := verdict.Search(t.Context(), plan)
 			noError(t, err)
 			if got.Result.Verdict != want.Result.Verdict {
 				t.Errorf("%s in Go, but %s in the library", got.Result.Verdict, want.Result.Verdict)

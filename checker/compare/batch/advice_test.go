@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // advise returns what a pause does to a job that reads, for each protocol, and their repairs if wanted.
@@ -15,7 +15,7 @@ func advise(ctx context.Context, t *testing.T, opt Options, repair bool, protoco
 	t.Helper()
 	all, queries := make([]*report.Exposure, len(protocols)), []AdviceQuery{}
 	for i, name := range protocols {
-		target, err := verify.Open(name)
+		target, err := plan.Open(name)
 		must(t, err)
 		queries = append(queries, AdviceQuery{Target: target, Spared: []string{}, Repair: repair, Record: func(e *report.Exposure) { all[i] = e }})
 	}
@@ -57,7 +57,7 @@ func TestAdviceUnderALimitIsNotCached(t *testing.T) {
 
 // Fenced reads do not repair a restart, so they are advised only if that fault is covered.
 func TestCachedAdviceDependsOnTheCoveredFaults(t *testing.T) {
-	target, err := verify.Open("ttl-fencing")
+	target, err := plan.Open("ttl-fencing")
 	must(t, err)
 	opt := Options{Cache: OpenCache(t.TempDir(), "build")}
 	var repairs []string

@@ -6,7 +6,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/internal/filecache"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/verdict"
 )
 
 // A Cache holds the results of earlier runs of the same build. A cached
@@ -32,7 +33,7 @@ func (c *Cache) Close() error {
 }
 
 // get returns the cached result of p, or nil.
-func (c *Cache) get(key string, p *verify.Plan) *checker.Result {
+func (c *Cache) get(key string, p *plan.Plan) *checker.Result {
 	if c == nil {
 		return nil
 	}
@@ -50,7 +51,7 @@ func (c *Cache) get(key string, p *verify.Plan) *checker.Result {
 	return res
 }
 
-func (c *Cache) hasResult(p *verify.Plan) bool { return c != nil && c.has(p.Key()) }
+func (c *Cache) hasResult(p *plan.Plan) bool { return c != nil && c.has(verdict.Key(p)) }
 
 func (c *Cache) has(key string) bool {
 	if c == nil {

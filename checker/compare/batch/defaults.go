@@ -5,9 +5,10 @@ import (
 	"fmt"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // A DefaultsQuery asks to finish the verdict of a check that has run with [request.TrustDefaults].
@@ -17,7 +18,7 @@ type DefaultsQuery struct {
 	MustKeepData bool          // as in a request
 }
 
-// TryDefaults answers queries in parallel, and updates the results of their checks; see [verify.Plan.TryDefaults].
+// TryDefaults answers queries in parallel, and updates the results of their checks; see [verdict.TryDefaults].
 func (b *Batch) TryDefaults(ctx context.Context, queries []DefaultsQuery) error {
 	return b.inParallel(len(queries), func(i int, share request.Limits) error {
 		query := queries[i]
@@ -37,7 +38,7 @@ func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, share requ
 	p.Request.Memory = share.Memory
 
 	check := &b.Comparison.Checks[query.Check]
-	check.TriesThirdClient = p.TriesThirdClient()
+	check.TriesThirdClient = verdict.TriesThirdClient(p)
 	own := check.Unabridged().Report
 	res, err := b.behindDefaults(ctx, p, own.Result)
 	if err != nil || res == own.Result {
@@ -50,15 +51,15 @@ func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, share requ
 		check.Report.Result = res
 		return nil
 	}
-	check.Report = withSources(p.ReportOf(res), p, check.Command)
+	check.Report = withSources(verdict.ReportOf(p, res), p, check.Command)
 	check.Command = check.Report.Command
 	return nil
 }
 
-// behindDefaults is [verify.Plan.TryDefaults] with the cache, which keeps the gaps of a result that has
+// behindDefaults is [verdict.TryDefaults] with the cache, which keeps the gaps of a result that has
 // no hidden violation.
-func (b *Batch) behindDefaults(ctx context.Context, p *verify.Plan, own *checker.Result) (*checker.Result, error) {
-	key := "defaults " + p.Key()
+func (b *Batch) behindDefaults(ctx context.Context, p *plan.Plan, own *checker.Result) (*checker.Result, error) {
+	key := "defaults " + verdict.Key(p)
 	for _, q := range own.Properties { // the searches are about those that hold
 		key += fmt.Sprint(" ", q.Decision)
 	}
@@ -67,7 +68,7 @@ func (b *Batch) behindDefaults(ctx context.Context, p *verify.Plan, own *checker
 		return report.WithGaps(own, gaps...), nil
 	}
 
-	res, err := p.TryDefaults(ctx, own)
+	res, err := verdict.TryDefaults(ctx, p, own)
 	if err == nil && res.Varied == nil && (res == own || len(res.Gaps) > len(own.Gaps)) {
 		b.opt.Cache.put(key, res.Gaps)
 	}

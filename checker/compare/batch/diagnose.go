@@ -5,15 +5,15 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // Diagnose traces each check that should be SAFE and is not to a line of its config files, and
 // finds values that pass. Call it after [Batch.Run]. It changes no verdict and no difference.
 func (b *Batch) Diagnose(ctx context.Context) {
-	var inputs []verify.Checked
+	var inputs []advice.Checked
 	var checkOf []int // for each input, the index of its check
 	anyFailed := false
 	for i := range b.checks {
@@ -39,7 +39,7 @@ func (b *Batch) Diagnose(ctx context.Context) {
 		return
 	}
 
-	for n, diagnosis := range verify.Diagnose(ctx, inputs...) {
+	for n, diagnosis := range advice.Diagnose(ctx, inputs...) {
 		i := checkOf[n]
 		b.Comparison.Checks[i].Diagnosis = diagnosis
 		if diagnosis != nil {
@@ -48,14 +48,14 @@ func (b *Batch) Diagnose(ctx context.Context) {
 	}
 }
 
-// diagnosisInput describes a finished check for [verify.Diagnose].
-func (b *Batch) diagnosisInput(check *suite.Check, result *report.Compared) (verify.Checked, error) {
+// diagnosisInput describes a finished check for [advice.Diagnose].
+func (b *Batch) diagnosisInput(check *suite.Check, result *report.Compared) (advice.Checked, error) {
 	target, err := b.planner.target(check)
 	if err != nil {
-		return verify.Checked{}, err
+		return advice.Checked{}, err
 	}
 
-	input := verify.Checked{Name: check.Name, Target: target, Request: check.Request, Places: places(check), Report: result.Report}
+	input := advice.Checked{Name: check.Name, Target: target, Request: check.Request, Places: places(check), Report: result.Report}
 	input.Request.Workers = int64(b.opt.Workers)
 	input.Request.Memory = b.opt.Memory
 

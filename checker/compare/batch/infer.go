@@ -4,14 +4,14 @@ import (
 	"context"
 	"slices"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // implying returns a job whose result makes the search for j unnecessary, or nil. Such a job has a
 // subset of j's faults and already violates the plan's most severe property. Its counterexample is
 // also one for j, and j could find nothing worse.
-func (b *Batch) implying(ctx context.Context, j *job, plan *verify.Plan) *job {
+func (b *Batch) implying(ctx context.Context, j *job, plan *plan.Plan) *job {
 	if !b.opt.Infer {
 		return nil
 	}
@@ -41,7 +41,7 @@ func (b *Batch) implying(ctx context.Context, j *job, plan *verify.Plan) *job {
 
 // usesFurtherSetting reports whether a setting matters to the plan, but to none of its subsets. With
 // the caveats of the witness, the table would say that the setting has no effect.
-func usesFurtherSetting(plan *verify.Plan, witness *report.Report, subsets []*report.Report) bool {
+func usesFurtherSetting(plan *plan.Plan, witness *report.Report, subsets []*report.Report) bool {
 	for _, ignored := range witness.CaveatList.Of(report.CaveatIgnored) {
 		usesSetting := func(r *report.Report) bool { return r != nil && !slices.Contains(r.CaveatList, ignored) }
 		if !slices.ContainsFunc(subsets, usesSetting) && !slices.Contains(plan.IgnoredSettings(), ignored) {

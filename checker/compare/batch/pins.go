@@ -9,9 +9,11 @@ import (
 	"strings"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -83,7 +85,7 @@ func (g *pinGroup) setRead(read map[pinID]bool) {
 	for _, i := range g.members {
 		files := slices.Clone(g.checks[i].Request.ConfigFiles) // other checks may share the list
 		for n, file := range files {
-			name := g.relativePath(verify.SplitConfig(file).Name)
+			name := g.relativePath(plan.SplitConfig(file).Name)
 			files[n].Pins = map[string]bool{}
 			for id, isRead := range read {
 				if id.file == name {
@@ -106,7 +108,7 @@ func (g *pinGroup) findPlaces(ctx context.Context) ([]report.Occurrence, error) 
 	for _, i := range g.members {
 		requests = append(requests, g.checks[i].Request)
 	}
-	found, caveats, err := target.SearchOptions(ctx, path.Dir(g.gate.File), g.gate.Exclude, g.skip, requests...)
+	found, caveats, err := verify.SearchOptions(ctx, target, path.Dir(g.gate.File), g.gate.Exclude, g.skip, requests...)
 	g.caveats = caveats
 	return found, err
 }
@@ -115,7 +117,7 @@ func (g *pinGroup) findPlaces(ctx context.Context) ([]report.Occurrence, error) 
 func (g *pinGroup) doubts() (all []report.Doubt) {
 	for _, i := range g.members {
 		if target, err := g.planner.target(&g.checks[i]); err == nil {
-			all = append(all, target.Doubts(g.checks[i].Request)...)
+			all = append(all, verify.Doubts(target, g.checks[i].Request)...)
 		}
 	}
 	return all
@@ -127,7 +129,7 @@ func (g *pinGroup) readError() error {
 		check := &g.checks[i]
 		target, err := g.planner.target(check)
 		if err == nil {
-			_, err = target.Resolve(check.Request)
+			_, err = verdict.Resolve(target, check.Request)
 		}
 		if err != nil {
 			return suite.ErrorList{locate(check, err)}

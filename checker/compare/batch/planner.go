@@ -10,8 +10,9 @@ import (
 	"sync"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // planBytes is roughly the memory of a compiled library model.
@@ -19,14 +20,14 @@ const planBytes = 2 << 20
 
 // A planner opens the models of checks, each once, and makes their plans.
 type planner struct {
-	verify.Planner
+	plan.Planner
 
 	mu      sync.Mutex
-	targets map[string]*verify.Target
+	targets map[string]*plan.Target
 }
 
 func newPlanner(memory int64) *planner {
-	return &planner{Planner: verify.Planner{Capacity: int(max(memory/planBytes, 2))}, targets: map[string]*verify.Target{}}
+	return &planner{Planner: plan.Planner{Capacity: int(max(memory/planBytes, 2))}, targets: map[string]*plan.Target{}}
 }
 
 // targetName returns a check's library name, or the path of its model, which a
@@ -62,7 +63,7 @@ func command(c *suite.Check) string {
 
 // pinnedCommand returns a command that gives the values as flags, if the pins make the check read
 // its files otherwise than "lockcheck check" would. If not, it returns "".
-func pinnedCommand(c *suite.Check, t *verify.Target, resolved request.Request) string {
+func pinnedCommand(c *suite.Check, t *plan.Target, resolved request.Request) string {
 	if !slices.ContainsFunc(c.Request.ConfigFiles, func(f request.ConfigFile) bool { return len(f.Pins) > 0 }) {
 		return ""
 	}
@@ -71,7 +72,7 @@ func pinnedCommand(c *suite.Check, t *verify.Target, resolved request.Request) s
 	for i := range plain.Request.ConfigFiles {
 		plain.Request.ConfigFiles[i].Pins = map[string]bool{}
 	}
-	if guessed, err := t.Resolve(plain.Request); err == nil && maps.Equal(guessed.Params, resolved.Params) && maps.Equal(guessed.LoopOptions, resolved.LoopOptions) {
+	if guessed, err := verdict.Resolve(t, plain.Request); err == nil && maps.Equal(guessed.Params, resolved.Params) && maps.Equal(guessed.LoopOptions, resolved.LoopOptions) {
 		return ""
 	}
 	plain.Request = resolved
@@ -81,16 +82,16 @@ func pinnedCommand(c *suite.Check, t *verify.Target, resolved request.Request) s
 }
 
 // target opens the model of a check.
-func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
+func (pl *planner) target(c *suite.Check) (*plan.Target, error) {
 	name, isFile := targetName(c)
 	pl.mu.Lock()
 	defer pl.mu.Unlock()
 	if t := pl.targets[name]; t != nil {
 		return t, nil
 	}
-	open := verify.Library
+	open := plan.Library
 	if isFile {
-		open = verify.Open
+		open = plan.Open
 	}
 	t, err := open(name)
 	if err != nil {
@@ -103,7 +104,7 @@ func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
 
 // Reuse lets the batch take over the models of some plans, before it runs. The caller must not use
 // the plans afterwards.
-func (b *Batch) Reuse(plans []*verify.Plan) {
+func (b *Batch) Reuse(plans []*plan.Plan) {
 	for _, p := range plans {
 		b.planner.targets[p.Target.Name] = p.Target
 		b.planner.Release(p)
@@ -111,7 +112,7 @@ func (b *Batch) Reuse(plans []*verify.Plan) {
 }
 
 // plan returns a plan for a job, which is the caller's until it releases it.
-func (b *Batch) plan(j *job) (*verify.Plan, error) {
+func (b *Batch) plan(j *job) (*plan.Plan, error) {
 	c := &b.checks[j.checks[0]]
 	t, err := b.planner.target(c)
 	if err != nil {
@@ -121,7 +122,7 @@ func (b *Batch) plan(j *job) (*verify.Plan, error) {
 	if req.ConfigFiles != nil { // read them once: they may be large, and may change during the run
 		if j.resolved == nil {
 			req.Timeout = cmp.Or(b.opt.Timeout, req.Timeout)
-			resolved, err := t.Resolve(req)
+			resolved, err := verdict.Resolve(t, req)
 			if err != nil {
 				return nil, err
 			}
@@ -136,7 +137,7 @@ func (b *Batch) plan(j *job) (*verify.Plan, error) {
 	if b.opt.Baseline && t.AsksForProof(&req) { // a baseline stores each property that holds
 		req.GatesLiveness = true
 	}
-	return b.planner.Plan(t, req)
+	return verdict.PlanOn(&b.planner.Planner, t, req)
 }
 
 // ModelFiles returns the paths of the user's models, their includes and config files.
@@ -144,7 +145,7 @@ func (b *Batch) ModelFiles() []string {
 	files := map[string]bool{}
 	for i := range b.checks {
 		for _, config := range b.checks[i].Request.ConfigFiles {
-			files[verify.SplitConfig(config).Name] = true
+			files[plan.SplitConfig(config).Name] = true
 		}
 		if t, err := b.planner.target(&b.checks[i]); err == nil {
 			for _, path := range t.Paths() {

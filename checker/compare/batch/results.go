@@ -12,8 +12,10 @@ import (
 	"unique"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // A search is shared by requests that are equivalent but spelled differently.
@@ -24,12 +26,12 @@ type search struct {
 
 // result returns the report of a plan and its compacted result. It searches only
 // if neither this run nor the cache has the result.
-func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *checker.Result, error) {
+func (b *Batch) result(ctx context.Context, p *plan.Plan) (*report.Report, *checker.Result, error) {
 	if p.Request.HasRequirements() { // several models decide it, so it has no compact form
-		r, err := p.Check(ctx)
+		r, err := verdict.Check(ctx, p)
 		return r, nil, err
 	}
-	key := p.Key()
+	key := verdict.Key(p)
 	entry, _ := b.searches.LoadOrStore(sha256.Sum256([]byte(key)), &search{})
 	s := entry.(*search)
 	s.Lock()
@@ -39,11 +41,11 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 	}
 	if s.compact != nil {
 		full, err := p.Restore(s.compact)
-		return p.ReportOf(full), s.compact, err
+		return verdict.ReportOf(p, full), s.compact, err
 	}
 	if full := b.opt.Cache.get(key, p); full != nil {
 		s.compact = b.compacted(full)
-		return p.ReportOf(full), s.compact, nil
+		return verdict.ReportOf(p, full), s.compact, nil
 	}
 	r, err := b.check(ctx, p)
 	if err != nil {
@@ -51,7 +53,7 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 	}
 	r.Result = new(*r.Result) // the original may point into the search, and keep its states alive
 	compact := b.compacted(r.Result)
-	if report.Reproducible(compact) && ctx.Err() == nil { // a search for the flag to blame may have ended early too
+	if !compact.CutShort() && ctx.Err() == nil { // a search for the flag to blame may have ended early too
 		s.compact = compact
 		b.opt.Cache.put(key, compact)
 	}
@@ -60,14 +62,14 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 
 // withinStateLimit returns the result of p's search without its limit on states, if this
 // run has one that stayed within the limit, or else nil.
-func (b *Batch) withinStateLimit(p *verify.Plan) *checker.Result {
+func (b *Batch) withinStateLimit(p *plan.Plan) *checker.Result {
 	limit := p.Request.MaxStates
 	if limit == 0 || p.Request.Timed || p.Request.AnyClients != "" { // those also limit zones, or a proof
 		return nil
 	}
 	unlimited := *p
 	unlimited.Request.MaxStates = 0
-	entry, ok := b.searches.Load(sha256.Sum256([]byte(unlimited.Key())))
+	entry, ok := b.searches.Load(sha256.Sum256([]byte(verdict.Key(&unlimited))))
 	if !ok {
 		return nil
 	}
@@ -83,11 +85,11 @@ func (b *Batch) withinStateLimit(p *verify.Plan) *checker.Result {
 	return s.compact
 }
 
-func (b *Batch) check(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+func (b *Batch) check(ctx context.Context, p *plan.Plan) (*report.Report, error) {
 	if b.opt.Remote != nil {
 		return b.opt.Remote(ctx, p)
 	}
-	return p.Check(ctx)
+	return verdict.Check(ctx, p)
 }
 
 // compacted returns a copy of res whose traces hold only rule numbers and times.
@@ -132,11 +134,11 @@ func (b *Batch) internCaveats(list report.CaveatList) (copied report.CaveatList)
 }
 
 // withSources adds to r its command line and the positions of its rules.
-func withSources(r *report.Report, p *verify.Plan, command string) *report.Report {
+func withSources(r *report.Report, p *plan.Plan, command string) *report.Report {
 	if r.Result.Varied == nil { // otherwise only its own command shows the run in a picture
 		r.Command = command
 	}
-	r.Places = p.PlanOf(r).Places()
+	r.Places = describe.Places(verdict.PlanOf(p, r))
 	return r
 }
 
@@ -178,6 +180,6 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 		if err != nil {
 			panic(err)
 		}
-		return withSources(p.ReportOf(res), p, cmp.Or(j.command, command(&b.checks[j.checks[0]])))
+		return withSources(verdict.ReportOf(p, res), p, cmp.Or(j.command, command(&b.checks[j.checks[0]])))
 	}
 }

@@ -5,9 +5,11 @@ import (
 	"slices"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -51,7 +53,7 @@ func (b *Batch) linesRead() map[report.Place]bool {
 // withoutSelectors turns each FILE#PATH into FILE, and reports whether there was any.
 func withoutSelectors(files []request.ConfigFile) (whole []request.ConfigFile, hadSelector bool) {
 	for _, file := range files {
-		file = verify.SplitConfig(file)
+		file = plan.SplitConfig(file)
 		whole = append(whole, request.ConfigFile{Name: file.Name})
 		hadSelector = hadSelector || file.Selector != ""
 	}
@@ -65,11 +67,11 @@ func (b *Batch) unreadValues(check *suite.Check, files []request.ConfigFile, see
 	target, _ := b.planner.target(check) // Validate has opened it
 	req := check.Request
 	req.ConfigFiles = files
-	scheduledJobs, _ := target.Jobs(req) // without the selectors, the files need not be valid
+	scheduledJobs, _ := verify.Jobs(target, req) // without the selectors, the files need not be valid
 
 	for _, scheduled := range scheduledJobs {
 		req.ConfigFiles = scheduled.ConfigFiles
-		resolved, _ := target.Resolve(req)
+		resolved, _ := verdict.Resolve(target, req)
 		for _, source := range resolved.Sources {
 			line := report.Place{File: source.File, Line: source.Line}
 			if seen[line] {

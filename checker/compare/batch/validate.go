@@ -10,9 +10,11 @@ import (
 	"strings"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -83,14 +85,14 @@ func (b *Batch) validate(j *job, c *suite.Check) suite.ErrorList {
 var selectsLine = regexp.MustCompile(`#L[1-9]\d*$`)
 
 // validateSelectors refuses a line selector, because the pull requests that a suite checks move lines.
-func validateSelectors(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
+func validateSelectors(c *suite.Check, t *plan.Target) (errs suite.ErrorList) {
 	given := slices.DeleteFunc(slices.Clone(c.Settings), func(s suite.Setting) bool { return s.Section != "" || s.Name != "config" })
 	for i, s := range given {
-		if !selectsLine.MatchString(s.Text) || verify.SplitConfig(c.Request.ConfigFiles[i]).Selector == "" {
+		if !selectsLine.MatchString(s.Text) || plan.SplitConfig(c.Request.ConfigFiles[i]).Selector == "" {
 			continue
 		}
 		remedy := "select a key, document or job, or move the settings to a file of their own"
-		if files, err := t.WithoutLines(c.Request); err == nil {
+		if files, err := verify.WithoutLines(t, c.Request); err == nil {
 			remedy = "today that line is in " + phrase.Quote(fromSuite(s.At, files[i].String())) + ", so write that if it is the lock you mean"
 		}
 		errs = append(errs, errorAt(s.At, "config: a suite cannot select by line, because an edit to the file would move the selection; "+remedy))
@@ -100,7 +102,7 @@ func validateSelectors(c *suite.Check, t *verify.Target) (errs suite.ErrorList) 
 
 // causedByFiles reports whether an error comes from the config files of a check, and not from
 // the suite.
-func causedByFiles(c *suite.Check, t *verify.Target, err error) bool {
+func causedByFiles(c *suite.Check, t *plan.Target, err error) bool {
 	e, ok := errors.AsType[*request.RequestError](err)
 	if !ok || c.Request.ConfigFiles == nil {
 		return false
@@ -109,7 +111,7 @@ func causedByFiles(c *suite.Check, t *verify.Target, err error) bool {
 	}
 	without := c.Request
 	without.ConfigFiles = nil
-	_, err = t.Plan(without)
+	_, err = verdict.Plan(t, without)
 	return err == nil
 }
 
@@ -118,7 +120,7 @@ func errorAt(at report.Place, lines ...string) *suite.Error {
 }
 
 // validateNames reports parameters and durations that are unknown or misplaced.
-func validateNames(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
+func validateNames(c *suite.Check, t *plan.Target) (errs suite.ErrorList) {
 	m := t.Peek()
 	sectionOf := map[string]string{}
 	for _, p := range murphi.Params(m) {
@@ -145,7 +147,7 @@ func validateNames(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 }
 
 // validateValues reports each invalid value at its own position.
-func validateValues(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
+func validateValues(c *suite.Check, t *plan.Target) (errs suite.ErrorList) {
 	for _, s := range c.Settings {
 		if s.Section == "" || s.Name == "job-time" { // only a plan's model has that duration
 			continue
@@ -153,7 +155,7 @@ func validateValues(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 		if t.NeedsProof(s.Name, s.Text) {
 			continue
 		}
-		req, err := t.Resolve(request.Request{Params: map[string]string{s.Name: s.Text}})
+		req, err := verdict.Resolve(t, request.Request{Params: map[string]string{s.Name: s.Text}})
 		if err != nil {
 			errs = append(errs, errorAt(s.At, err.Error()))
 		} else if problem, hint := t.CheckParam(s.Name, s.Text); problem != "" && req.Params[s.Name] == s.Text {
@@ -183,7 +185,7 @@ func locate(c *suite.Check, err error) *suite.Error {
 }
 
 // validateExpected reports expectations about properties that are not checked.
-func validateExpected(c *suite.Check, p *verify.Plan) (errs suite.ErrorList) {
+func validateExpected(c *suite.Check, p *plan.Plan) (errs suite.ErrorList) {
 	for _, s := range c.ExpectProperties {
 		if p.Decides(s.Name) {
 			continue

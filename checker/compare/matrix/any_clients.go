@@ -157,7 +157,7 @@ func (t *Table) gatingTheRest() string {
 			return false
 		}
 		res := c.result.Report.Result
-		return res.AwaitsProof() && report.Reproducible(res) && c.result.Open() && !c.result.Failed()
+		return res.AwaitsProof() && !res.CutShort() && c.result.Open() && !c.result.Failed()
 	}
 	var locks []string
 	for _, r := range t.rows {

@@ -9,8 +9,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // This file builds results, cells and tables by hand, so that a decision is tested without a search.
@@ -91,14 +92,14 @@ func cellOf(faults string, result *report.Compared, subsets ...*cell) *cell {
 	result.Name = faults
 	result.Command = "--faults " + faults
 	c := &cell{MatrixCell: &report.MatrixCell{Faults: faults}, result: result, subsets: subsets}
-	c.inquiry = verify.Cell{Result: result, Subsets: inquiriesOf(subsets)}
+	c.inquiry = verdict.Cell{Result: result, Subsets: inquiriesOf(subsets)}
 	c.fill([]string{staleWrite})
 	return c
 }
 
 // rowOf returns the row of a user's Murphi model, whose text is not available.
 func rowOf(name string, cells ...*cell) *row {
-	r := &row{MatrixRow: &report.MatrixRow{Protocol: name}, column: &column{Target: &verify.Target{Name: name}}, cells: cells}
+	r := &row{MatrixRow: &report.MatrixRow{Protocol: name}, column: &column{Target: &plan.Target{Name: name}}, cells: cells}
 	r.Cells = make([]report.MatrixCell, len(cells))
 	for i, c := range cells {
 		r.Cells[i] = *c.MatrixCell

@@ -6,9 +6,10 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -44,12 +45,12 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 	t.Helper()
 	compared := 0
 	for _, name := range protocols {
-		target, err := verify.Library(name)
+		target, err := plan.Library(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		reading := request.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}}
-		if _, err := target.Plan(reading); err != nil {
+		if _, err := verdict.Plan(target.Target, reading); err != nil {
 			t.Logf("%s has no job with fenced reads: %v", name, err)
 			continue
 		}

@@ -8,23 +8,23 @@ import (
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // A table decides nothing about a cell's harm. It says how much it wants decided, lends the results of the
-// other cells, and runs the checks that [verify.Pursue] asks for.
+// other cells, and runs the checks that [verdict.Pursue] asks for.
 
 // extent returns how much the cells of a column must decide. The whole library has hundreds of UNSAFE
 // cells, so there only a gate is worth further searches.
-func (t *Table) extent(target *column) verify.Extent {
+func (t *Table) extent(target *column) verdict.Extent {
 	isUsersMurphi := target.goModel == nil && target.Entry == nil
 	switch {
 	case t.req.Baseline && isUsersMurphi:
-		return verify.EveryProperty
+		return verdict.EveryProperty
 	case t.Selected || t.req.gatesHarm():
-		return verify.WorstHarm
+		return verdict.WorstHarm
 	}
-	return verify.FirstHarm
+	return verdict.FirstHarm
 }
 
 // takesShortcuts reports whether a cell may show another counterexample than its own search would.
@@ -36,7 +36,7 @@ func (r Request) takesShortcuts() bool {
 
 // openInquiries prepares the cells of a row, which must point to their results, for [Table.pursue].
 func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.BaselineCheck) {
-	demand := verify.Demand{
+	demand := verdict.Demand{
 		Extent:      t.extent(r.column),
 		GatesHarm:   t.req.gatesHarm(),
 		Stores:      t.req.Stored == nil,
@@ -46,12 +46,12 @@ func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.Basel
 	}
 	wholeRow := inquiriesOf(r.cells)
 	for _, c := range r.cells {
-		c.inquiry = verify.Cell{
+		c.inquiry = verdict.Cell{
 			Demand:  demand,
 			Faults:  c.Faults,
 			Request: c.request.Request,
 			Result:  c.result,
-			Lock:    verify.LockOf(r.column.Target),
+			Lock:    verdict.LockOf(r.column.Target),
 			Subsets: inquiriesOf(c.subsets),
 			Row:     wholeRow,
 			Stored:  stored[c.MatrixCell],
@@ -62,7 +62,7 @@ func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.Basel
 	}
 }
 
-func inquiriesOf(cells []*cell) (all []*verify.Cell) {
+func inquiriesOf(cells []*cell) (all []*verdict.Cell) {
 	for _, c := range cells {
 		all = append(all, &c.inquiry)
 	}
@@ -71,11 +71,11 @@ func inquiriesOf(cells []*cell) (all []*verify.Cell) {
 
 // pursue has the cells decided as far as the table wants, with the models and resources of b.
 func (t *Table) pursue(ctx context.Context, b *batch.Batch, cells []*cell) error {
-	checkOf := map[*verify.Cell]suite.Check{}
+	checkOf := map[*verdict.Cell]suite.Check{}
 	for _, c := range cells {
 		checkOf[&c.inquiry] = c.request
 	}
-	err := verify.Pursue(inquiriesOf(cells), func(wanted []verify.FollowUp) error {
+	err := verdict.Pursue(inquiriesOf(cells), func(wanted []verdict.FollowUp) error {
 		var searches followUps
 		for _, search := range wanted {
 			check := checkOf[search.Cell]

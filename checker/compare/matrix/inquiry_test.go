@@ -6,11 +6,11 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // demandOf returns what a table wants of a cell in a column.
-func demandOf(table *Table, target *column) verify.Demand {
+func demandOf(table *Table, target *column) verdict.Demand {
 	c := cellOf("all", safeResult())
 	r := rowOf("m", c)
 	r.column = target
@@ -26,16 +26,16 @@ func TestHowMuchATableWantsDecided(t *testing.T) {
 		req          Request
 		wholeLibrary bool
 		target       *column
-		want         verify.Demand
+		want         verdict.Demand
 	}{
-		"a table":                 {Request{}, false, mine, verify.Demand{Extent: verify.WorstHarm, Stores: true}},
-		"a timed one, limited":    {Request{Request: limited}, false, mine, verify.Demand{Extent: verify.WorstHarm, Stores: true, TimedTable: true, GivenStates: 7}},
-		"one with shortcuts":      {withShortcuts(), false, mine, verify.Demand{Extent: verify.WorstHarm, Stores: true, Shortcuts: true}},
-		"a gate":                  {Request{Expect: report.NoDataLoss}, false, mine, verify.Demand{Extent: verify.WorstHarm, Stores: true, GatesHarm: true}},
-		"the library":             {Request{Expect: "safe"}, true, library, verify.Demand{Extent: verify.FirstHarm, Stores: true}},
-		"the library as baseline": {compared, true, library, verify.Demand{Extent: verify.WorstHarm, GatesHarm: true}},
-		"a user's baseline":       {compared, false, mine, verify.Demand{Extent: verify.EveryProperty, GatesHarm: true}},
-		"that of a Go model":      {compared, false, inGo, verify.Demand{Extent: verify.WorstHarm, GatesHarm: true}},
+		"a table":                 {Request{}, false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true}},
+		"a timed one, limited":    {Request{Request: limited}, false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true, TimedTable: true, GivenStates: 7}},
+		"one with shortcuts":      {withShortcuts(), false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true, Shortcuts: true}},
+		"a gate":                  {Request{Expect: report.NoDataLoss}, false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true, GatesHarm: true}},
+		"the library":             {Request{Expect: "safe"}, true, library, verdict.Demand{Extent: verdict.FirstHarm, Stores: true}},
+		"the library as baseline": {compared, true, library, verdict.Demand{Extent: verdict.WorstHarm, GatesHarm: true}},
+		"a user's baseline":       {compared, false, mine, verdict.Demand{Extent: verdict.EveryProperty, GatesHarm: true}},
+		"that of a Go model":      {compared, false, inGo, verdict.Demand{Extent: verdict.WorstHarm, GatesHarm: true}},
 	} {
 		table := namedTable(tt.req)
 		table.Selected = !tt.wholeLibrary
@@ -69,7 +69,7 @@ func TestPausesOfAnyLengthCloseOnlyTimingGaps(t *testing.T) {
 		table := namedTable(Request{})
 		table.openInquiries(rowIn(tt.target, c), nil)
 		searched := false
-		err := verify.Pursue([]*verify.Cell{&c.inquiry}, func(searches []verify.FollowUp) error {
+		err := verdict.Pursue([]*verdict.Cell{&c.inquiry}, func(searches []verdict.FollowUp) error {
 			for _, search := range searches {
 				searched = true
 				search.Record(cmp.Or(tt.paused, noResult()))

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verify"
 )
 
 // This file has the cells that vary the job, and not the faults.
@@ -115,7 +115,7 @@ func (t *Table) tryLongJobs(ctx context.Context, b *batch.Batch) error {
 			check := c.request
 			check.Request.Params = maps.Clone(check.Request.Params)
 			check.Request.Params[r.column.workFlag()] = r.column.longJobTime()
-			check.Request.MaxStates = cmp.Or(t.req.MaxStates, verify.FollowUpStates)
+			check.Request.MaxStates = cmp.Or(t.req.MaxStates, budget.CellHarm.States)
 			searches.add(check, func(long *report.Compared) {
 				if long.Verdict() == words.Unsafe {
 					r.NeedsShortJob = true

@@ -23,11 +23,13 @@ import (
 	"time"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -63,15 +65,15 @@ type Table struct {
 	columns   []*column
 	rows      []*row
 	faults    faultSets
-	plans     []*verify.Plan // made to validate the rows; the cells reuse their models
-	durations []string       // the flags of the request that only a timed check uses
-	reduced   []string       // protocols that have a small cluster
+	plans     []*plan.Plan // made to validate the rows; the cells reuse their models
+	durations []string     // the flags of the request that only a timed check uses
+	reduced   []string     // protocols that have a small cluster
 }
 
 // A column is a protocol and what it takes of the request.
 type column struct {
-	*verify.Target // nil for a Go model
-	goModel        *goModel
+	*plan.Target // nil for a Go model
+	goModel      *goModel
 
 	params   map[string]string // those of the request that apply
 	skipped  []setting         // those that do not
@@ -104,7 +106,7 @@ type cell struct {
 	// missesReachable says that a Go model's properties may hold only because it does too little.
 	missesReachable bool
 
-	inquiry verify.Cell // what is wanted of the result, and what the further searches have decided
+	inquiry verdict.Cell // what is wanted of the result, and what the further searches have decided
 }
 
 // New lays out the matrix.
@@ -112,7 +114,7 @@ func New(req Request) (*Table, error) {
 	if len(req.Protocols) == 0 { // the library has broken locks on purpose
 		req.Expect = cmp.Or(req.Expect, report.AnyResult)
 	}
-	t := &Table{req: req, Matrix: report.Matrix{Tool: verify.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
+	t := &Table{req: req, Matrix: report.Matrix{Tool: plan.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
 	columns, err := open(req)
 	if err != nil {
 		return nil, err
@@ -188,7 +190,7 @@ func open(req Request) ([]*column, error) {
 			columns = append(columns, c)
 			continue
 		}
-		t, err := verify.Open(name)
+		t, err := plan.Open(name)
 		if err != nil {
 			return nil, err
 		}
@@ -208,7 +210,7 @@ func open(req Request) ([]*column, error) {
 
 // freeParam returns the parameter of a role if a library entry leaves it at the
 // default, or the zero value. The matrix never changes a user's model.
-func freeParam(t *verify.Target, role string) murphi.ParamInfo {
+func freeParam(t *plan.Target, role string) murphi.ParamInfo {
 	flag := t.FlagOf(role)
 	for _, p := range murphi.Params(t.Peek()) {
 		if p.Flag == flag && t.Entry != nil && t.Entry.Params[flag] == "" {
@@ -218,7 +220,7 @@ func freeParam(t *verify.Target, role string) murphi.ParamInfo {
 	return murphi.ParamInfo{}
 }
 
-func otherGuards(t *verify.Target) []string {
+func otherGuards(t *plan.Target) []string {
 	p := freeParam(t, "guard")
 	return slices.DeleteFunc(slices.Clone(p.Values), func(v string) bool { return v == p.Default })
 }
@@ -313,10 +315,10 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 }
 
 // plan plans a cell, and keeps the plan unless the table has the whole library.
-func (t *Table) plan(target *column, c *cell) (*verify.Plan, error) {
+func (t *Table) plan(target *column, c *cell) (*plan.Plan, error) {
 	req := c.request.Request
 	req.Unsettled = nil // this plan gives no verdict, and the table may not even have the cell
-	p, err := target.Plan(req)
+	p, err := verdict.Plan(target.Target, req)
 	if err == nil && t.Selected {
 		t.plans = append(t.plans, p)
 	}
@@ -349,10 +351,10 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		if len(kinds) > 0 {
 			r.Cells[i].Qualifier = report.Qualifier{Mark: report.Partial, Why: "does not model " + strings.Join(kinds, ", ")}
 		}
-		c.request.Caveats = slices.Concat(verify.TableCaveats(kinds, nil), c.request.Caveats)
+		c.request.Caveats = slices.Concat(describe.TableCaveats(kinds, nil), c.request.Caveats)
 		lacks := missing(t.faults.listed(), target, params, nil)
 		if len(sets) == len(t.faults.keywords) { // no cell stands for the listed kinds
-			c.request.Caveats = append(c.request.Caveats, verify.TableCaveats(lacks, nil)...)
+			c.request.Caveats = append(c.request.Caveats, describe.TableCaveats(lacks, nil)...)
 		}
 		if i == len(sets)-1 && len(lacks) > 0 {
 			c.request.Request.Gaps = append(slices.Clip(c.request.Request.Gaps), lackingFaultsGap(lacks))
@@ -381,10 +383,10 @@ func (t *Table) addChecks(r *row) error {
 	return nil
 }
 
-// settle applies [verify.Settle] to a check. Its plan would do that too, but the table has to say
+// settle applies [verdict.Settle] to a check. Its plan would do that too, but the table has to say
 // if the check is then about another lock.
 func (t *Table) settle(check *suite.Check) {
-	check.Request = verify.Settle(check.Request)
+	check.Request = verdict.Settle(check.Request)
 	for _, origin := range check.Request.Origins {
 		t.Notes = append(t.Notes, check.Name+": "+origin+".")
 	}
@@ -434,7 +436,7 @@ func (t *Table) check(target *column, params map[string]string) suite.Check {
 	c.Request.SharedFlags = t.sharedFlags(target)
 	keepsDataByDefault := t.req.Expect == "" && !t.req.Baseline
 	c.Request.MustKeepData = t.req.Expect == report.NoDataLoss || keepsDataByDefault // a lesser harm then passes only without a gap
-	c.Caveats = slices.Concat(verify.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)
+	c.Caveats = slices.Concat(describe.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)
 	c.Protocol.Text, c.Expect.Text = target.Name, t.req.Expect
 	if target.Entry == nil {
 		c.At.File = target.Name

@@ -6,9 +6,10 @@ import (
 	"strconv"
 	"time"
 
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verify"
 )
 
 // The job, the clients and the durations of the environment are the question, and must reach every
@@ -30,7 +31,7 @@ var boundedFaults = map[string][]string{"max-pause": {"pause", "freeze"}, "max-d
 var plainJob = []setting{{"workload", "write"}, {"writes", "1"}, {"hold", "fits"}}
 
 // gaps returns the settings of the question that a column skips, and that its plan does not cover anyway.
-func (t *Table) gaps(target *column, plan *verify.Plan) (all []gap) {
+func (t *Table) gaps(target *column, plan *plan.Plan) (all []gap) {
 	for _, skipped := range target.skipped {
 		g, covered := t.gapOf(skipped, target, plan)
 		if !covered {
@@ -42,7 +43,7 @@ func (t *Table) gaps(target *column, plan *verify.Plan) (all []gap) {
 
 // gapOf returns the gap that a skipped setting would leave, and whether the plan covers the setting
 // anyway. For example, a model with three fixed clients has no --clients, but covers --clients 2.
-func (t *Table) gapOf(s setting, target *column, plan *verify.Plan) (g gap, covered bool) {
+func (t *Table) gapOf(s setting, target *column, plan *plan.Plan) (g gap, covered bool) {
 	g = gap{setting: s}
 	switch {
 	case slices.Contains(plainJob, s):
@@ -50,7 +51,7 @@ func (t *Table) gapOf(s setting, target *column, plan *verify.Plan) (g gap, cove
 
 	case s.flag == "clients":
 		requested, _ := strconv.Atoi(s.value) // another column has accepted the value
-		return g, plan.Report().Clients >= requested
+		return g, describe.Request(plan).Clients >= requested
 
 	case s.flag == "workload":
 		return g, workload(plan) == s.value
@@ -63,7 +64,7 @@ func (t *Table) gapOf(s setting, target *column, plan *verify.Plan) (g gap, cove
 			g.faults = []string{"delay"}
 		}
 		// Fencing rejects a late write, whatever made it late.
-		fencesBlindWrite := target.Entry != nil && plan.Fenced() && workload(plan) == "write"
+		fencesBlindWrite := target.Entry != nil && plan.IsFenced() && workload(plan) == "write"
 		return g, s.value == "never" || fencesBlindWrite
 
 	case s.flag == "hold":
@@ -101,7 +102,7 @@ func (t *Table) isWorkFlag(flag string) bool {
 
 // allowsAnyJobTime reports whether the column's plan is known to put no bound on the job. Its result
 // then covers whatever time the user gave.
-func (c *column) allowsAnyJobTime(plan *verify.Plan) bool {
+func (c *column) allowsAnyJobTime(plan *plan.Plan) bool {
 	_, jobTime := plan.LeaseAndJobTime()
 	return c.isTimedLibraryLock() && jobTime == "any"
 }
@@ -142,7 +143,7 @@ func notModelled(list []string) string {
 
 // workload returns the job of a plan as --workload names it, or "" if it is unknown. A model
 // need not have that flag, so its properties count too.
-func workload(plan *verify.Plan) string {
+func workload(plan *plan.Plan) string {
 	if slices.Contains(plan.Properties, "no-lost-update") { // only a job that reads can lose an update
 		return "rmw"
 	}
@@ -157,8 +158,8 @@ func workload(plan *verify.Plan) string {
 
 // describeJob records which job a row checks. If that only writes, it also records the flags that
 // would check a job that reads first.
-func (r *row) describeJob(plan *verify.Plan) {
-	r.Fenced = plan.Fenced()
+func (r *row) describeJob(plan *plan.Plan) {
+	r.Fenced = plan.IsFenced()
 	r.Workload = workload(plan)
 	r.Writes = cmp.Or(plan.Settings.Params["writes"], "1")
 
@@ -168,7 +169,7 @@ func (r *row) describeJob(plan *verify.Plan) {
 	}
 	r.ReadingFlags = "--workload rmw"
 
-	r.ReadingFlagsFence = plan.Settings.Params["reads"] == "plain" && plan.Fenced()
+	r.ReadingFlagsFence = plan.Settings.Params["reads"] == "plain" && plan.IsFenced()
 	if r.ReadingFlagsFence {
 		r.ReadingFlags += " --reads fenced"
 	}

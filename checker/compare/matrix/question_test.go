@@ -3,13 +3,14 @@ package matrix
 import (
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
-func planOf(t *testing.T, target *column, req request.Request) *verify.Plan {
+func planOf(t *testing.T, target *column, req request.Request) *plan.Plan {
 	t.Helper()
-	plan, err := target.Plan(req)
+	plan, err := verdict.Plan(target.Target, req)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 )
 
 // Requirements returns a suite that checks each protocol against the request's Outage and
@@ -46,7 +47,7 @@ func (t *Table) requirementCheck(target *column) (suite.Check, error) {
 	check := t.check(target, target.params)
 	check.Name = target.Name
 	t.settle(&check)
-	plan, err := target.Plan(check.Request)
+	plan, err := verdict.Plan(target.Target, check.Request)
 	if err != nil {
 		return suite.Check{}, fmt.Errorf("%s: %w", target.Name, err)
 	}

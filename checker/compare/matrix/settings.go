@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 )
 
@@ -92,7 +93,7 @@ func (t *Table) applyParam(s setting) error {
 func (c *column) setParam(flag, value string) (isDuration bool, err error) {
 	durationFlag, isOption := c.Option(flag)
 	if isOption {
-		resolved, err := c.Resolve(request.Request{Params: map[string]string{flag: value}})
+		resolved, err := verdict.Resolve(c.Target, request.Request{Params: map[string]string{flag: value}})
 		if err != nil {
 			return false, invalidValue{err}
 		}
@@ -144,7 +145,7 @@ func (c *column) rejectParam(flag string, cause error) error {
 
 // enableFencing adds the parameters that --fencing stands for in the column's model.
 func (c *column) enableFencing() error {
-	plan, err := c.Plan(request.Request{Params: c.params, Fencing: true})
+	plan, err := verdict.Plan(c.Target, request.Request{Params: c.params, Fencing: true})
 	if err != nil {
 		return err
 	}
@@ -175,13 +176,13 @@ func (t *Table) refusesLease(target *column) error {
 	}
 
 	// --ttl has become the model's own flag. It is to blame if the plan fails only with that flag.
-	_, leaseErr := target.Plan(request.Request{Params: target.params})
+	_, leaseErr := verdict.Plan(target.Target, request.Request{Params: target.params})
 	if leaseErr == nil {
 		return nil
 	}
 	withoutLease := maps.Clone(target.params)
 	delete(withoutLease, leaseFlag)
-	if _, err := target.Plan(request.Request{Params: withoutLease}); err != nil {
+	if _, err := verdict.Plan(target.Target, request.Request{Params: withoutLease}); err != nil {
 		return nil // planning the row reports this error
 	}
 
@@ -197,7 +198,7 @@ func (c *column) takesAsRequirement(flag string) bool {
 	if flag != "outage" && flag != "max-failover" {
 		return false
 	}
-	_, err := c.Plan(request.Request{Outage: "1s"})
+	_, err := verdict.Plan(c.Target, request.Request{Outage: "1s"})
 	return err == nil
 }
 

@@ -11,7 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // A failover grants this lock twice, and a pause makes a write stale. Its other properties hold.
@@ -320,7 +320,7 @@ func TestGateShowsABrokenPropertyOnlyIfThatIsItsOneFailure(t *testing.T) {
 		c := cellOf("all", lostData())
 		r := rowOf("m", c)
 		namedTable(Request{Baseline: true}).openInquiries(r, map[*report.MatrixCell]report.BaselineCheck{c.MatrixCell: {Holds: twoGrants}})
-		err := verify.Pursue(inquiriesOf(r.cells), func(searches []verify.FollowUp) error {
+		err := verdict.Pursue(inquiriesOf(r.cells), func(searches []verdict.FollowUp) error {
 			for _, search := range searches {
 				search.Record(lesserHarm())
 			}

@@ -7,7 +7,9 @@ import (
 
 	"lockcheck/checker/engine"
 	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/vm"
 )
@@ -25,12 +27,12 @@ func BenchmarkCrossCheck(b *testing.B) {
 		{"etcd-fencing", verify.NewRequest(verify.Param("clients", 3))},
 		{"../../../specs/lease.murphi", request.Request{NoSymmetry: true, NoRanks: true, Params: map[string]string{"clients": "3", "rounds": "6"}}},
 	} {
-		target, err := verify.Open(c.name)
+		target, err := plan.Open(c.name)
 		if err != nil {
 			b.Fatal(err)
 		}
 		b.Run(path.Base(c.name), func(b *testing.B) {
-			p, err := target.Plan(c.request)
+			p, err := verdict.Plan(target, c.request)
 			if err == nil {
 				err = p.Compile()
 			}

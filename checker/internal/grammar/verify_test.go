@@ -10,7 +10,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
@@ -18,13 +20,13 @@ import (
 )
 
 // check returns a nil result for a model that is invalid.
-func check(t *testing.T, text string, req request.Request) (*verify.Plan, *checker.Result) {
+func check(t *testing.T, text string, req request.Request) (*plan.Plan, *checker.Result) {
 	req.Workers, req.InMemory, req.Deadlock = 1, true, new(checker.DeadlockOff)
-	p, err := verify.FromText("m.murphi", text).Plan(req)
+	p, err := verdict.Plan(plan.FromText("m.murphi", text), req)
 	if err != nil {
 		return nil, nil
 	}
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		if !errors.As(err, new(*checker.SpecError)) {
 			t.Errorf("%v\n%s", err, text)
@@ -45,7 +47,7 @@ func TestProofsAgree(t *testing.T) {
 			return "refuted or invalid"
 		}
 		for n := 1; n <= 4 && (res.Verdict == checker.Safe || n <= res.Proof.Clients); n++ {
-			p, err := verify.FromText("m.murphi", sized(n)).Plan(request.Request{})
+			p, err := verdict.Plan(plan.FromText("m.murphi", sized(n)), request.Request{})
 			if err != nil {
 				t.Fatalf("%v\n%s", err, sized(n))
 			}
@@ -84,7 +86,7 @@ func TestFairChecksAgree(t *testing.T) {
 
 // violatesLeadsTo shrinks the states without the goal to those from which a run can
 // stay among them and be fair to every action, and looks for the trigger there.
-func violatesLeadsTo(p *verify.Plan, g *interpreter.Graph) bool {
+func violatesLeadsTo(p *plan.Plan, g *interpreter.Graph) bool {
 	tokens, optional := map[string]bool{}, map[string]bool{}
 	for _, r := range p.Model.Rules {
 		optional[r.Title] = r.Ann.Optional
@@ -130,7 +132,7 @@ func violatesLeadsTo(p *verify.Plan, g *interpreter.Graph) bool {
 
 // An export has no annotations, so its guards must say that no goal relies on an optional rule.
 func TestExportsKeepLiveness(t *testing.T) {
-	verdict := func(text string) (*verify.Plan, checker.Verdict) {
+	verdict := func(text string) (*plan.Plan, checker.Verdict) {
 		p, res := check(t, text, request.Request{})
 		if res == nil {
 			t.Fatalf("invalid model:\n%s", text)

@@ -14,9 +14,10 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/visited/disk"
 )
 
@@ -100,7 +101,7 @@ func Serve(ctx context.Context, in io.Reader, w io.Writer) error {
 // run measures the task in this process.
 func (t task) run(ctx context.Context) (*measurement, error) {
 	c, m := &t.Check, &measurement{}
-	target, err := verify.Library(c.Protocol)
+	target, err := plan.Library(c.Protocol)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +112,7 @@ func (t task) run(ctx context.Context) (*measurement, error) {
 			m.Stored = s.Stored
 		}
 	}
-	p, err := target.Plan(c.Request)
+	p, err := verdict.Plan(target, c.Request)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +124,7 @@ func (t task) run(ctx context.Context) (*measurement, error) {
 	}
 	before, _, _ := Usage()
 	start := time.Now()
-	r, err := p.Check(ctx)
+	r, err := verdict.Check(ctx, p)
 	if err != nil {
 		return nil, err
 	}

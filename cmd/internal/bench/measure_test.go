@@ -4,8 +4,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 // A check may end with a secondary search, whose bytes are not those of the counted states.
@@ -28,15 +29,15 @@ func TestStoredBytesAreOfTheCountedStates(t *testing.T) {
 			counted = s.Stored
 		}
 	}
-	target, err := verify.Library(job.Check.Protocol)
+	target, err := plan.Library(job.Check.Protocol)
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan, err := target.Plan(req)
+	plan, err := verdict.Plan(target, req)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := plan.Check(t.Context()); err != nil {
+	if _, err := verdict.Check(t.Context(), plan); err != nil {
 		t.Fatal(err)
 	}
 	if last == counted {

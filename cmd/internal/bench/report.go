@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -54,7 +54,7 @@ type figures struct {
 
 func newSummary(o *Options) *summary {
 	r := &summary{
-		Schema: "lockcheck/bench/v1", Tool: verify.Tool, Go: runtime.Version(), System: runtime.GOOS + "/" + runtime.GOARCH,
+		Schema: "lockcheck/bench/v1", Tool: plan.Tool, Go: runtime.Version(), System: runtime.GOOS + "/" + runtime.GOARCH,
 		Cores: runtime.GOMAXPROCS(0), Runs: o.Runs, Workers: o.Workers, Memory: o.Memory,
 	}
 	if r.Workers == 0 {

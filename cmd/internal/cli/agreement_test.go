@@ -15,7 +15,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
@@ -66,7 +68,7 @@ func (d draw) request() (r request.Request) {
 }
 
 // entry returns the draw as a check of a suite, or "" if a setting has no key.
-func (d draw) entry(t *verify.Target, name int) string {
+func (d draw) entry(t *plan.Target, name int) string {
 	sections := map[string][]string{}
 	for _, flag := range slices.Sorted(maps.Keys(d.flags)) {
 		key, value := "params."+flag, fmt.Sprintf("%q", d.flags[flag])
@@ -102,7 +104,7 @@ func agreed() []*request.Setting {
 }
 
 // choices returns values for every setting and for the protocol's own flags.
-func choices(t *testing.T, target *verify.Target, dir string) map[string][]string {
+func choices(t *testing.T, target *plan.Target, dir string) map[string][]string {
 	m := target.Peek()
 	all := map[string][]string{
 		"pause": {"1s", "10m"}, "delay": {"1s", "10m"}, "clock-jump": {"1s", "10m"}, "outage": {"1s", "10m"}, "max-failover": {"1s", "10m"},
@@ -174,7 +176,7 @@ func shellWords(command string) []string {
 }
 
 // resolvedKey is equal for plans whose requests are, however they were spelled.
-func resolvedKey(p *verify.Plan) string {
+func resolvedKey(p *plan.Plan) string {
 	r := p.Request
 	r.Origins, r.Sources, r.Caveats = nil, nil, nil
 	r.GuardByFencing = false
@@ -190,11 +192,11 @@ func resolvedKey(p *verify.Plan) string {
 // agree checks draws of one protocol through every front end. It returns the outcome of each,
 // or "" if it is refused.
 func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
-	target, err := verify.Open(draws[0].protocol)
+	target, err := plan.Open(draws[0].protocol)
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, byKey, planner := make([]string, len(draws)), map[string]string{}, verify.Planner{Capacity: 100}
+	outcomes, byKey, planner := make([]string, len(draws)), map[string]string{}, plan.Planner{Capacity: 100}
 	var entries []string
 	for i, d := range draws {
 		checked := clitest.Run(t, append([]string{"check", "--json"}, d.args()...)...)
@@ -214,16 +216,16 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 			}
 		}
 
-		r, err := p.Check(t.Context())
+		r, err := verdict.Check(t.Context(), p)
 		var text strings.Builder
 		if err := cmp.Or(err, out.JSON(&text, r)); err != nil {
 			t.Fatal(err)
 		}
 		same("the API", decode[outcome](t, "the API", clitest.Output{Out: text.String()}))
-		if other, seen := byKey[p.Key()]; seen && other != outcomes[i] {
+		if other, seen := byKey[verdict.Key(p)]; seen && other != outcomes[i] {
 			t.Errorf("%s shares its key with a request whose result differs", d.args())
 		}
-		byKey[p.Key()] = outcomes[i]
+		byKey[verdict.Key(p)] = outcomes[i]
 
 		for _, command := range []string{r.Command, d.request().Command(d.protocol)} {
 			words := shellWords(command)
@@ -335,7 +337,7 @@ func TestEverySettingAgrees(t *testing.T) {
 	}
 	matters := map[string]bool{}
 	for _, base := range bases {
-		target, err := verify.Open(base.protocol)
+		target, err := plan.Open(base.protocol)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -375,7 +377,7 @@ func TestRandomRequestsAgree(t *testing.T) {
 		i := slices.IndexFunc(entries, func(other specs.Entry) bool { return other.Name == e.Name }) // the same seed in any sample
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
-			target, err := verify.Library(e.Name)
+			target, err := plan.Library(e.Name)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -394,7 +396,7 @@ func TestRandomRequestsAgree(t *testing.T) {
 						continue
 					}
 					next := d.with(flag, values[flag][random.IntN(len(values[flag]))])
-					if _, err := target.Plan(next.request()); err == nil {
+					if _, err := verdict.Plan(target, next.request()); err == nil {
 						return next
 					}
 				}

@@ -7,8 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -48,9 +49,9 @@ func TestEachFormatOpensWithTheWholeAnswer(t *testing.T) {
 			if p.Request.MaxStates == 0 {
 				p.Request.MaxStates = confirmStates
 			}
-			r, err := p.Check(t.Context())
+			r, err := verdict.Check(t.Context(), p)
 			if err == nil {
-				err = p.Complete(t.Context(), r, verify.Details{Repairs: true})
+				err = advice.Complete(t.Context(), p, r, advice.Details{Repairs: true})
 			}
 			if err != nil {
 				t.Fatal(err)

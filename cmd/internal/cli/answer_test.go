@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -41,17 +43,17 @@ func TestBriefSafeIsPlain(t *testing.T) {
 	for _, e := range sampleEntries(t, 16, entries, "redisson", "k8s-lease-fencing", "sqs") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
-			target, _ := verify.Library(e.Name)
+			target, _ := plan.Library(e.Name)
 			req := request.Request{Limits: request.Limits{Quick: true}}
 			if e.Verdict != "safe" {
 				req.Pause = "1s"
 				req.Trusts = request.TrustDefaults
 			}
-			p, err := target.Plan(req)
+			p, err := verdict.Plan(target, req)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := p.Check(t.Context())
+			r, err := verdict.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -59,7 +61,7 @@ func TestBriefSafeIsPlain(t *testing.T) {
 				t.Fatalf("it is %v, so there is no SAFE to measure", r.Result.Verdict)
 			}
 			var text strings.Builder
-			if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil || out.Text(&text, r, out.TextOptions{Brief: true}) != nil {
+			if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil || out.Text(&text, r, out.TextOptions{Brief: true}) != nil {
 				t.Fatal(err)
 			}
 			plain := flagsAndCommands.ReplaceAllString(strings.Join(strings.Fields(text.String()), " "), "")
@@ -105,12 +107,12 @@ func TestEveryStandardFaultIsDescribed(t *testing.T) {
 // The summary of threshold states every limit and every fault that breaks the lock, in plain words.
 func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 	for _, name := range effort.FewerRows(t, []string{"redis"}, []string{"redis", "patroni", "pg-advisory", "sqs", "etcd-go"}) {
-		target, _ := verify.Library(name)
-		p, err := target.Plan(request.Request{Timed: true})
+		target, _ := plan.Library(name)
+		p, err := verdict.Plan(target, request.Request{Timed: true})
 		if err != nil {
 			t.Fatal(err)
 		}
-		found, err := p.Tolerances(t.Context())
+		found, err := advice.Tolerances(t.Context(), p)
 		var text strings.Builder
 		if err != nil || out.TolerancesText(&text, found, out.TextOptions{Brief: true}) != nil {
 			t.Fatal(err)

@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 // Env is what a command needs of the world.
@@ -66,7 +66,7 @@ type app struct {
 
 	// The outcome of the last call of resolve.
 	targetName string
-	target     *verify.Target
+	target     *plan.Target
 	targetErr  error
 
 	guard       fileGuard
@@ -113,7 +113,7 @@ func (a *app) complain(err error) {
 	var model *request.ModelError
 	if errors.As(err, &model) {
 		_ = model.Render(a.env.Err)
-		if unfinished := verify.UnfinishedSearch(err); unfinished != "" {
+		if unfinished := plan.UnfinishedSearch(err); unfinished != "" {
 			a.message(unfinished)
 		}
 		return

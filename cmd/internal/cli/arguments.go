@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 )
 
 // noArguments rejects any argument.
@@ -68,7 +68,7 @@ func isSuite(name string) bool {
 	if info, err := os.Stat(name); err == nil && !info.IsDir() {
 		return true
 	}
-	_, unknown := verify.Library(name)
+	_, unknown := plan.Library(name)
 	return unknown != nil && (name == "-" || strings.ContainsAny(name, `./\`))
 }
 

@@ -6,8 +6,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // A Backend runs the searches of check and compare somewhere else. It is how
@@ -15,8 +15,8 @@ import (
 type Backend interface {
 	// Extend adapts the commands before the arguments are parsed.
 	Extend(root *cobra.Command)
-	// Check stands in for [verify.Plan.Check]. compare calls it concurrently.
-	Check(ctx context.Context, p *verify.Plan) (*report.Report, error)
+	// Check stands in for [verdict.Check]. compare calls it concurrently.
+	Check(ctx context.Context, p *plan.Plan) (*report.Report, error)
 }
 
 // SizeFlag returns a flag value with the syntax of --memory.

@@ -10,9 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/out"
 )
 
@@ -97,7 +100,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 }
 
 // planCheck plans a check that does no more than the work.
-func (a *app) planCheck(cmd *cobra.Command, o *checkOptions, name string, work checkWork) (*verify.Plan, error) {
+func (a *app) planCheck(cmd *cobra.Command, o *checkOptions, name string, work checkWork) (*plan.Plan, error) {
 	o.Quick = work.quick
 	o.Selected = work.selected
 	o.Shortcuts = len(a.failOn) == 0 && !o.stats // those judge the caveats, or show every rule's count
@@ -114,7 +117,7 @@ func (a *app) planCheck(cmd *cobra.Command, o *checkOptions, name string, work c
 }
 
 // check reaches the verdict, on the backend if there is one.
-func (a *app) check(ctx context.Context, o *checkOptions, p *verify.Plan, work checkWork) (*report.Report, error) {
+func (a *app) check(ctx context.Context, o *checkOptions, p *plan.Plan, work checkWork) (*report.Report, error) {
 	if obstacle := p.ProofObstacle(); obstacle != "" && !o.quiet {
 		a.warn("proofs do not support " + obstacle + "; the result cannot be SAFE")
 	}
@@ -125,18 +128,18 @@ func (a *app) check(ctx context.Context, o *checkOptions, p *verify.Plan, work c
 	case a.env.Backend != nil && !p.Request.HasRequirements():
 		return a.env.Backend.Check(ctx, p)
 	case a.env.Backend == nil && work.verdictOnly:
-		return p.Search(ctx)
+		return verdict.Search(ctx, p)
 	}
-	return p.Check(ctx)
+	return verdict.Check(ctx, p)
 }
 
 // smallerCommand returns the command line of a check that is smaller than p, or "".
-func smallerCommand(p *verify.Plan) string {
-	arguments := p.Smaller()
+func smallerCommand(p *plan.Plan) string {
+	arguments := describe.Smaller(p)
 	if arguments == "" {
 		return ""
 	}
-	return out.CheckCommand(p.Report(), arguments)
+	return out.CheckCommand(describe.Request(p), arguments)
 }
 
 // printVerdict writes the first part of a text result, which needs no advice. [app.printRest] writes the rest.
@@ -165,8 +168,8 @@ func (a *app) printRest(s *screen, d *display, r *report.Report) error {
 }
 
 // complete adds the details to a report, and traces an UNSAFE to its config files.
-func (a *app) complete(ctx context.Context, o *checkOptions, p *verify.Plan, r *report.Report, details verify.Details) error {
-	if err := p.Complete(ctx, r, details); err != nil {
+func (a *app) complete(ctx context.Context, o *checkOptions, p *plan.Plan, r *report.Report, details advice.Details) error {
+	if err := advice.Complete(ctx, p, r, details); err != nil {
 		return err
 	}
 	if details.Repairs && r.Sources != nil && a.exit == ExitUnsafe {

@@ -5,15 +5,15 @@ import (
 	"errors"
 	"strings"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
 // diagnose traces the failure of a check to its config files. r is nil if they make it invalid.
 func (a *app) diagnose(ctx context.Context, req request.Request, r *report.Report) *report.Diagnosis {
-	return verify.Diagnose(ctx, verify.Checked{Target: a.target, Request: req, FailOn: a.failOn, Report: r})[0]
+	return advice.Diagnose(ctx, advice.Checked{Target: a.target, Request: req, FailOn: a.failOn, Report: r})[0]
 }
 
 // explainRejection adds a value that passes to the error about one that the product rejects.

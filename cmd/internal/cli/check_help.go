@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/murphi"
 )
 
@@ -61,7 +61,7 @@ func (a *app) checkHelp(cmd *cobra.Command, args []string) {
 
 // mainDurations returns the flags of the lease, the job, the renewal and the durations that a product
 // sets. For a user's model it returns all. Some may be repeated, or not exist.
-func mainDurations(t *verify.Target) []string {
+func mainDurations(t *plan.Target) []string {
 	flags := []string{t.FlagOf("lease"), "job-time"}
 	for _, d := range murphi.Durations(t.Peek()) {
 		if t.Entry != nil && slices.Contains(t.Entry.Omit, d.Flag) {

@@ -8,8 +8,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -33,19 +35,19 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 			if !effort.Includes(t, effort.Exhaustive) {
 				args, req.MaxStates = append(args, "--max-states", "500"), 500
 			}
-			target, err := verify.Open(e.Name)
+			target, err := plan.Open(e.Name)
 			if err != nil {
 				t.Fatal(err)
 			}
-			p, err := target.Plan(req)
+			p, err := verdict.Plan(target, req)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := p.Check(t.Context())
+			r, err := verdict.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := p.Complete(t.Context(), r, verify.Details{Repairs: true, FixBesideSafe: true}); err != nil {
+			if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, FixBesideSafe: true}); err != nil {
 				t.Fatal(err)
 			}
 			var want strings.Builder

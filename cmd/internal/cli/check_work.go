@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -26,7 +26,7 @@ type checkWork struct {
 	selected    bool // or once the selected properties are decided
 	statusOnly  bool // nothing is written, so the report is not completed
 	verdictOnly bool // the exit status needs no caveats either
-	details     verify.Details
+	details     advice.Details
 }
 
 // workFor returns the work that the outputs of a request need.

@@ -3,15 +3,15 @@ package cli
 import (
 	"testing"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 func TestWorkForOutputs(t *testing.T) {
 	type (
 		outputs = checkOutputs
 		work    = checkWork
-		details = verify.Details
+		details = advice.Details
 	)
 	var plain, named, added, checkpointed, allShortest, next request.Request
 	named.Properties = []string{"no-stale-write"}

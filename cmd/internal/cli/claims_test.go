@@ -12,10 +12,12 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -77,12 +79,12 @@ func drawRequest(t *testing.T, seed uint64) string {
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	command := pick("check", "check", "check", "check", "check", "explain", "threshold", "compare")
 	d := draw{protocol: pick(specs.KnownNames()...), flags: map[string]string{}}
-	target, err := verify.Library(d.protocol)
+	target, err := plan.Library(d.protocol)
 	if err != nil {
 		t.Fatal(err)
 	}
 	set := func(flag, value string) {
-		if _, err := target.Plan(d.with(flag, value).request()); err == nil {
+		if _, err := verdict.Plan(target, d.with(flag, value).request()); err == nil {
 			d = d.with(flag, value)
 		}
 	}
@@ -122,7 +124,7 @@ func drawRequest(t *testing.T, seed uint64) string {
 	return command + " " + strings.Join(d.args(), " ")
 }
 
-func planOf(t *testing.T, args string) *verify.Plan {
+func planOf(t *testing.T, args string) *plan.Plan {
 	t.Helper()
 	words := shellWords(args)
 	return cli.PlanForTest(t, words[0], words[1:])
@@ -138,7 +140,7 @@ func confirm(t *testing.T, c report.Claim) (confirmed, decided bool) {
 	for _, first := range []bool{true, false} { // the first violation usually settles it
 		p.Request.MaxStates, p.Request.First = confirmStates, first
 		p.Request.Trusts = request.TrustRequest
-		r, err := p.Search(t.Context())
+		r, err := verdict.Search(t.Context(), p)
 		if err != nil {
 			t.Fatalf("check %s: %v", c.Command, err)
 		}
@@ -164,20 +166,20 @@ func claimsOf(t *testing.T, command, args string) []report.Claim {
 	case "check":
 		var r *report.Report
 		p.Request.Quick, p.Request.MaxStates = true, confirmStates
-		if r, err = p.Check(t.Context()); err == nil {
-			result, err = r, p.Complete(t.Context(), r, verify.Details{Repairs: true, Brief: len(args)%2 == 0})
+		if r, err = verdict.Check(t.Context(), p); err == nil {
+			result, err = r, advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, Brief: len(args)%2 == 0})
 			c.addPrinted(r)
 		}
 	case "explain":
 		var e *report.Explanation
-		if e, err = p.Explain(t.Context()); err == nil {
+		if e, err = advice.Explain(t.Context(), p); err == nil {
 			result = e
 			c.addExplained(e)
 		}
 	case "threshold":
-		result, err = p.AdvisedTolerances(t.Context())
+		result, err = advice.AdvisedTolerances(t.Context(), p)
 	case "compare":
-		result, err = new(verify.Advisor).Advise(t.Context(), p, []string{"crash"}, nil, p)
+		result, err = new(advice.Advisor).Advise(t.Context(), p, []string{"crash"}, nil, p)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -285,7 +287,7 @@ func (c *claimCollector) addPrinted(r *report.Report) {
 func (c *claimCollector) keepsRequest(r *report.Report) {
 	fix, request := r.Exposure.Fix, r.Command+" "+r.Exposure.Size
 	c.claims[report.Claim{Command: request, Property: r.Violation().Name, Violated: true}] = true
-	question := func(p *verify.Plan) string {
+	question := func(p *plan.Plan) string {
 		return fmt.Sprint(p.Target.Name, p.Settings.Faults, p.Request.Timed, p.Settings.Params["workload"], p.Settings.Params["writes"])
 	}
 	asked, typed, verified := planOf(c.t, request), planOf(c.t, request+" "+fix.Flags), planOf(c.t, fix.Command)
@@ -309,7 +311,7 @@ func (c *claimCollector) keepsSize(r *report.Report) {
 
 // restoresProperty requires that a fix restores the violated property. For a job that reads, the
 // fix of a stale write must stop the lost update, and only a version check may do no more than that.
-func (c *claimCollector) restoresProperty(r *report.Report, asked *verify.Plan) {
+func (c *claimCollector) restoresProperty(r *report.Report, asked *plan.Plan) {
 	const lostUpdate = "no-lost-update"
 	fix := r.Exposure.Fix
 	violated := r.Violation().Name

@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/recipe"
 	"lockcheck/out/code"
 	"lockcheck/specs"
@@ -143,7 +143,7 @@ func (o *codeOptions) followVersionGuard(cmd *cobra.Command) error {
 }
 
 // writeRecipe keeps standard output to the recipe alone, so that it compiles when redirected.
-func (a *app) writeRecipe(o *codeOptions, p *verify.Plan) error {
+func (a *app) writeRecipe(o *codeOptions, p *plan.Plan) error {
 	choice, found := recipe.ForLock(p, o.language)
 	if o.part == specs.VersionCheck {
 		choice = recipe.VersionCheck(p, o.language)

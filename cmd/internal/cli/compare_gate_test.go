@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/compare/baseline"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/scaffold"
@@ -82,7 +82,7 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	for _, seed := range gateSeeds(t) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
-		target, err := verify.Open(pick(r, columns...))
+		target, err := plan.Open(pick(r, columns...))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -207,7 +207,7 @@ func TestCopiesGateAsTheirOriginals(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			clitest.Run(t, "init", "--model", "copy.murphi", "--from", name)
-			target, err := verify.Library(name)
+			target, err := plan.Library(name)
 			if err != nil {
 				t.Fatal(err)
 			}

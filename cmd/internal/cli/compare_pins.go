@@ -12,8 +12,8 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -29,7 +29,7 @@ func (a *app) updatePins(s *suite.Suite, choice string, timeout time.Duration) e
 		choice = ""
 	}
 
-	ctx, cancel := verify.WithTimeout(context.Background(), timeout)
+	ctx, cancel := plan.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	b := batch.New(s, batch.Options{})
 	for _, gate := range s.Gates {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	baselinefile "lockcheck/checker/compare/baseline"
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 )
@@ -69,13 +69,13 @@ func TestStoredFilesInAnyEncoding(t *testing.T) {
 	const suite = "version: 1\nchecks:\n- {name: café, protocol: lease, faults: Crash}\n"
 	save("s.yaml", suite)
 	clitest.Run(t, "compare", "s.yaml", "--baseline", "b.json", "--update-baseline")
-	baseline, err := os.ReadFile("b.json")
+	b, err := os.ReadFile("b.json")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for command, text := range map[string]string{
 		"compare input --baseline b.json": suite,
-		"compare s.yaml --baseline input": string(baseline),
+		"compare s.yaml --baseline input": string(b),
 		"replay input":                    clitest.Run(t, "check", "lease", "--guard", "none", "--format", "json").Out,
 	} {
 		read := func(text string) clitest.Output {
@@ -96,7 +96,7 @@ func TestStoredFilesInAnyEncoding(t *testing.T) {
 		if got := read(conflict); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "input:2:") || !strings.Contains(got.Err, "merge conflict") {
 			t.Errorf("%s with a conflict: %+v", command, got)
 		}
-		if err := os.Truncate("input", baselinefile.MaxBytes+1); err != nil {
+		if err := os.Truncate("input", baseline.MaxBytes+1); err != nil {
 			t.Fatal(err)
 		}
 		if got := clitest.Run(t, strings.Fields(command)...); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "too large") {

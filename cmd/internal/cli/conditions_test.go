@@ -9,10 +9,12 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -37,14 +39,14 @@ func written(t *testing.T, write func(io.Writer) error) string {
 }
 
 // completed returns the result of a plan as the command line has it.
-func completed(t *testing.T, p *verify.Plan) *report.Report {
+func completed(t *testing.T, p *plan.Plan) *report.Report {
 	t.Helper()
 	p.Request.Quick = true
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+	if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil {
 		t.Fatal(err)
 	}
 	return r
@@ -56,7 +58,7 @@ func briefOf(t *testing.T, r *report.Report) string {
 }
 
 // formatsOfSafe returns a SAFE result in each format of a check, and of a suite that expects it.
-func formatsOfSafe(t *testing.T, protocol string, p *verify.Plan, r *report.Report) map[string]string {
+func formatsOfSafe(t *testing.T, protocol string, p *plan.Plan, r *report.Report) map[string]string {
 	t.Helper()
 	check := suite.Check{Name: "one", Protocol: suite.Value{Text: protocol}, Request: p.Request, Expect: suite.Value{Text: "safe"}}
 	b := batch.New(&suite.Suite{Checks: []suite.Check{check}}, batch.Options{})

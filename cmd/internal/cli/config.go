@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/textfile"
 )
 
@@ -29,7 +29,7 @@ func (a *app) readConfigFiles(cmd *cobra.Command, args []string) error {
 	texts := map[string][]byte{} // a file may come with several selectors
 	for i := range v.request.ConfigFiles {
 		f := &v.request.ConfigFiles[i]
-		*f = verify.SplitConfig(*f)
+		*f = plan.SplitConfig(*f)
 		name := f.Name
 		if name == "-" {
 			f.Name = "stdin"

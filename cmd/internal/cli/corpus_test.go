@@ -16,7 +16,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -229,7 +230,7 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 		}
 	}
 	verdicts := [...]string{"undecided", "holds", "violated"}
-	for _, q := range p.ReportOf(r).Result.Properties {
+	for _, q := range verdict.ReportOf(p, r).Result.Properties {
 		b := answered{Name: q.Name, Verdict: verdicts[q.Decision], Steps: steps[q.Name]}
 		if q.Decision == checker.Violated {
 			b.Depth = q.Depth
@@ -239,7 +240,7 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 	return a
 }
 
-func namedSteps(t *testing.T, p *verify.Plan, trace *interpreter.Trace) []string {
+func namedSteps(t *testing.T, p *plan.Plan, trace *interpreter.Trace) []string {
 	run, err := interpreter.Replay(p.Model, trace.Start, trace.Steps, p.Ranks)
 	if err != nil {
 		t.Fatal(err)

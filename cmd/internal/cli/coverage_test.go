@@ -8,9 +8,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -84,10 +85,10 @@ func TestCoverageAgreesWithTimedSearch(t *testing.T) {
 	}
 }
 
-func decidedAs(t *testing.T, p *verify.Plan, states int64, d checker.Decision) map[string]bool {
+func decidedAs(t *testing.T, p *plan.Plan, states int64, d checker.Decision) map[string]bool {
 	p.Request.MaxStates = states
 	p.Request.Trusts = request.TrustRequest
-	r, err := p.Search(t.Context())
+	r, err := verdict.Search(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,20 +102,20 @@ func decidedAs(t *testing.T, p *verify.Plan, states int64, d checker.Decision) m
 }
 
 // drawGuardedPlan returns a timed plan with a guard, and its arguments.
-func drawGuardedPlan(t *testing.T, seed uint64) (*verify.Plan, string) {
+func drawGuardedPlan(t *testing.T, seed uint64) (*plan.Plan, string) {
 	random := rand.New(rand.NewPCG(3, seed))
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	name := pick("ttl", "ttl", "redisson", "zkqueue", "zkqueue", "etcd", "etcd", "redlock", "chubby", "consul", "k8s-lease", "dynamodb-lock",
 		"fenced-lock", "mongodb", "object-store", "pg-advisory", "row-lease", "rwlock", "lock-file")
-	target, err := verify.Library(name)
+	target, err := plan.Library(name)
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	d := draw{protocol: name, flags: map[string]string{"timing": "bounded"}}
-	var plan *verify.Plan
+	var plan *plan.Plan
 	set := func(flag, value string) {
-		if p, err := target.Plan(d.with(flag, value).request()); err == nil {
+		if p, err := verdict.Plan(target, d.with(flag, value).request()); err == nil {
 			d, plan = d.with(flag, value), p
 		}
 	}

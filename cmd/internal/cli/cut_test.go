@@ -14,9 +14,10 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -118,13 +119,13 @@ func drawCutCase(t *testing.T, seed int) cutCase {
 	}
 
 	d := draw{protocol: pick(locks...), flags: map[string]string{}}
-	target, err := verify.Open(d.protocol)
+	target, err := plan.Open(d.protocol)
 	if err != nil {
 		t.Fatal(err)
 	}
 	maybe := func(percent int, flag string, values ...string) {
 		changed := d.with(flag, pick(values...))
-		if _, err := target.Plan(changed.request()); err == nil && random.IntN(100) < percent {
+		if _, err := verdict.Plan(target, changed.request()); err == nil && random.IntN(100) < percent {
 			d = changed
 		}
 	}
@@ -280,7 +281,7 @@ func (c cutCase) commandLine(t *testing.T, baseline string) []string {
 
 // suiteOf writes a suite that holds a request to both expectations, or only to a baseline.
 func (c cutCase) suiteOf(t *testing.T, d draw) string {
-	target, err := verify.Open(d.protocol)
+	target, err := plan.Open(d.protocol)
 	if err != nil {
 		t.Fatal(err)
 	}

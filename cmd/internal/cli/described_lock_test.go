@@ -9,8 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -19,7 +20,7 @@ import (
 )
 
 // otherValues returns a value other than the default for each setting of a lock, by flag.
-func otherValues(p *verify.Plan) map[string]string {
+func otherValues(p *plan.Plan) map[string]string {
 	values := map[string]string{}
 	for _, param := range murphi.Params(p.Target.Peek()) {
 		choices := param.Values
@@ -99,11 +100,11 @@ func TestImpliedFeatureEqualsItsExplicitForm(t *testing.T) {
 				t.Errorf("%s: --%s implies a check in storage", lock, flag)
 			}
 			request := lock + " --timing bounded --" + flag + " " + values[flag]
-			implied := planOf(t, request).Key()
-			if implied != planOf(t, request+" --"+feature.Flag+" "+feature.Value).Key() {
+			implied := verdict.Key(planOf(t, request))
+			if implied != verdict.Key(planOf(t, request+" --"+feature.Flag+" "+feature.Value)) {
 				t.Errorf("%s is not the check with --%s %s", request, feature.Flag, feature.Value)
 			}
-			if implied == planOf(t, request+" --"+feature.Flag+" "+plain.Settings.Params[feature.Flag]).Key() {
+			if implied == verdict.Key(planOf(t, request+" --"+feature.Flag+" "+plain.Settings.Params[feature.Flag])) {
 				t.Errorf("%s overrides an explicit --%s", request, feature.Flag)
 			}
 		}
@@ -137,7 +138,7 @@ func TestOnlyTheUsersOwnSettingTurnsOnAFeature(t *testing.T) {
 		t.Errorf("Terraform's lock has the takeover %s", got)
 	}
 
-	recorded, err := planOf(t, "ttl").Target.Plan(request.Request{Params: map[string]string{"renew": "10s"}, Literal: true})
+	recorded, err := verdict.Plan(planOf(t, "ttl").Target, request.Request{Params: map[string]string{"renew": "10s"}, Literal: true})
 	if err != nil || recorded.Settings.Params["renewal"] != "off" {
 		t.Errorf("a literal request renews, or has the error %v", err)
 	}

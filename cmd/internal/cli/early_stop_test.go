@@ -11,8 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 )
@@ -35,8 +36,8 @@ type reportSpy struct{ report *report.Report }
 
 func (*reportSpy) Extend(*cobra.Command) {}
 
-func (s *reportSpy) Check(ctx context.Context, p *verify.Plan) (_ *report.Report, err error) {
-	s.report, err = p.Check(ctx)
+func (s *reportSpy) Check(ctx context.Context, p *plan.Plan) (_ *report.Report, err error) {
+	s.report, err = verdict.Check(ctx, p)
 	return s.report, err
 }
 

@@ -5,6 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/out"
@@ -18,9 +20,6 @@ type explainOptions struct {
 }
 
 var explainFormats = []form[*report.Explanation]{{"text", out.ExplainText}, {"json", plain(out.ExplainJSON)}}
-
-// These bound each of the many searches, unless told otherwise.
-const explainStates, explainZones = 2_000_000, 200_000
 
 func (a *app) explainCommand() *cobra.Command {
 	o := &explainOptions{}
@@ -44,7 +43,7 @@ func (a *app) explainCommand() *cobra.Command {
 	o.document.addFlags(cmd, namesOf(explainFormats), "output format")
 	o.addBriefFlag(cmd)
 	f.BoolVar(&o.full, "full", false, "show the counterexample of each minimal set of faults")
-	f.Lookup("max-states").Usage = fmt.Sprintf("stop each search after the level that exceeds `N` states (default %d)", explainStates)
+	f.Lookup("max-states").Usage = fmt.Sprintf("stop each search after the level that exceeds `N` states (default %d)", budget.Explanation.States)
 	f.Lookup("timeout").Usage = "stop after this `DURATION`, with a partial result"
 	return cmd
 }
@@ -55,9 +54,9 @@ func (a *app) runExplain(cmd *cobra.Command, o *explainOptions, name string) err
 		return err
 	}
 	if o.MaxStates == 0 {
-		p.Request.MaxStates = explainStates
+		p.Request.MaxStates = budget.Explanation.States
 		if p.Request.Timed {
-			p.Request.MaxStates = explainZones
+			p.Request.MaxStates = budget.Explanation.Zones
 		}
 	}
 	ctx, file, end, err := a.begin(o.output)
@@ -65,7 +64,7 @@ func (a *app) runExplain(cmd *cobra.Command, o *explainOptions, name string) err
 		return err
 	}
 	defer end()
-	e, err := p.Explain(ctx)
+	e, err := advice.Explain(ctx, p)
 	if err != nil {
 		return a.specError(p, err)
 	}

@@ -10,9 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/textfile"
 )
@@ -88,10 +89,10 @@ func isEarlierExport(name string) bool {
 
 // exportText is the model as plain Murphi, below a comment that says what it
 // is.
-func exportText(p *verify.Plan, o *exportOptions) string {
-	r := p.Report()
+func exportText(p *plan.Plan, o *exportOptions) string {
+	r := describe.Request(p)
 	var b strings.Builder
-	fmt.Fprintf(&b, "-- %s, exported by %s.\n", r.Model.Name, verify.Tool)
+	fmt.Fprintf(&b, "-- %s, exported by %s.\n", r.Model.Name, plan.Tool)
 	var params []string
 	for _, q := range r.Config.Params {
 		params = append(params, q.Flag+" "+q.Value)

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 // Most tests are in package cli_test, because their helpers import this package. They need these names.
@@ -28,9 +28,9 @@ var (
 )
 
 // PlanForTest understands flags as the check command does.
-func PlanForTest(t *testing.T, file string, flags []string) *verify.Plan {
+func PlanForTest(t *testing.T, file string, flags []string) *plan.Plan {
 	t.Helper()
-	var p *verify.Plan
+	var p *plan.Plan
 	var r requestFlags
 	a := &app{env: Env{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard, Getenv: func(string) string { return "" }}}
 	root := &cobra.Command{Use: "test", SilenceErrors: true, SilenceUsage: true}

@@ -7,9 +7,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 // Help lists commands in the order in which root adds them.
@@ -104,7 +104,7 @@ func unknownCommand(root *cobra.Command, args []string) error {
 	if command := commandSynonyms[args[0]]; command != "" {
 		return fmt.Errorf("unknown command %q; did you mean %q?", args[0], command)
 	}
-	if _, err := verify.Open(args[0]); err == nil {
+	if _, err := plan.Open(args[0]); err == nil {
 		return fmt.Errorf("%q is not a command; did you mean `lockcheck check %s`?", args[0], strings.Join(args, " "))
 	}
 	return phrase.Unknown("command", args[0], commandNames(root))

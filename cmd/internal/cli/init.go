@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/specs"
 )
@@ -97,7 +97,7 @@ func (a *app) initCommand() *cobra.Command {
 }
 
 func (a *app) runInit(o *initOptions, name, file string) error {
-	t, err := verify.Library(name)
+	t, err := plan.Library(name)
 	if err != nil && hasExtension(name, ".murphi", ".m") {
 		if _, err := os.Stat(name); err == nil {
 			return fmt.Errorf("init PROTOCOL takes a library name; to check your model in CI, run `lockcheck init %s --expect safe`", phrase.Shell(name))

@@ -16,10 +16,10 @@ import (
 
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/compare/worktree"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/out"
 )
@@ -40,7 +40,7 @@ func refuseStreams(protocol string, files []request.ConfigFile) error {
 		return errors.New("a gate reads its model at each run, so it cannot come from standard input; name a file")
 	}
 	for _, f := range files {
-		name := verify.SplitConfig(f).Name
+		name := plan.SplitConfig(f).Name
 		info, err := os.Stat(name)
 		isPipeOrDevice := err == nil && !info.Mode().IsRegular() && !info.IsDir()
 		if name == "-" || isPipeOrDevice {

@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/compare/matrix"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/out"
 )
@@ -27,7 +27,7 @@ func isList(arg string) bool { return splitNames([]string{arg})[0] != arg }
 
 // isProtocol reports whether an argument is a library name, or named like a model.
 func isProtocol(arg string) bool {
-	_, err := verify.Library(arg)
+	_, err := plan.Library(arg)
 	return err == nil || hasExtension(arg, ".murphi", ".m")
 }
 
@@ -185,7 +185,7 @@ func (a *app) keepsData(cmd *cobra.Command, o compareOptions, names []string) (b
 func libraryFirst(names []string) []string {
 	var library, own []string
 	for _, name := range names {
-		if _, err := verify.Library(name); err == nil {
+		if _, err := plan.Library(name); err == nil {
 			library = append(library, name)
 		} else {
 			own = append(own, name)

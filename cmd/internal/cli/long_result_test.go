@@ -6,7 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -55,11 +56,11 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 			p := planOf(t, args)
 			p.Request.Quick = true
 			p.Request.MaxStates = confirmStates
-			r, err := p.Check(t.Context())
+			r, err := verdict.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+			if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil {
 				t.Fatal(err)
 			}
 			text := func(brief bool) string {

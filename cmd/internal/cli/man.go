@@ -7,11 +7,11 @@ import (
 	"path/filepath"
 	"strings"
 
-	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/cobra/doc"
+
+	"lockcheck/checker/plan"
+	"lockcheck/checker/report/phrase"
 )
 
 // manOptions are the flags of man.
@@ -32,7 +32,7 @@ func (a *app) manCommand() *cobra.Command {
 func (a *app) runMan(root *cobra.Command, o *manOptions, args []string) error {
 	root.DisableAutoGenTag = true
 	// cobra dates the pages by SOURCE_DATE_EPOCH, or else today.
-	header := &doc.GenManHeader{Title: "LOCKCHECK", Section: "1", Source: verify.Tool}
+	header := &doc.GenManHeader{Title: "LOCKCHECK", Section: "1", Source: plan.Tool}
 	if o.dir != "" {
 		if len(args) > 0 {
 			return fmt.Errorf("man --dir writes all pages; omit %q", args[0])

@@ -3,9 +3,9 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -59,7 +59,7 @@ func (a *app) runMap(cmd *cobra.Command, o *mapOptions, name string) error {
 		return err
 	}
 	defer end()
-	m, err := p.Map(ctx, verify.Grid{X: o.x, Y: o.y, Traces: o.format == "json"})
+	m, err := advice.Map(ctx, p, advice.Grid{X: o.x, Y: o.y, Traces: o.format == "json"})
 	if err != nil {
 		return a.specError(p, err)
 	}

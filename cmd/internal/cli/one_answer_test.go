@@ -8,8 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
@@ -94,11 +96,11 @@ func TestLibraryResultHasOneAnswer(t *testing.T) {
 			p.Request.Quick = true
 			p.Request.MaxStates = confirmStates
 			p.Request.ShortAdvice = i%2 == 0 // without it, the report holds a timed result for JSON too
-			r, err := p.Check(t.Context())
+			r, err := verdict.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+			if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil {
 				t.Fatal(err)
 			}
 			wantOneAnswer(t, r)

@@ -6,12 +6,12 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 )
 
 // addOptionFlags declares the product's options as args spell them, since each has too
 // many spellings to declare all.
-func addOptionFlags(flags *pflag.FlagSet, t *verify.Target, args []string) {
+func addOptionFlags(flags *pflag.FlagSet, t *plan.Target, args []string) {
 	for _, arg := range args {
 		name, _, _ := strings.Cut(strings.TrimPrefix(arg, "--"), "=")
 		if !strings.HasPrefix(arg, "--") || flags.Lookup(name) != nil {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 )
 
 // An outputFlag is a flag that does not exist, but whose meaning is clear: --junit report.xml.
@@ -100,7 +100,7 @@ func isOutput(word, format string) bool {
 		return false
 	}
 	for _, name := range splitNames([]string{word}) {
-		if _, err := verify.Library(name); err == nil {
+		if _, err := plan.Library(name); err == nil {
 			return false
 		}
 	}

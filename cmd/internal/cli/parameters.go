@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -84,7 +84,7 @@ func (a *app) addModelParameters(cmd *cobra.Command, name string, args []string)
 }
 
 // withFeature adds to the help of a setting the feature that it turns on, unless the library entry decides that.
-func withFeature(help string, t *verify.Target, flag string, feature syntax.ParamValue) string {
+func withFeature(help string, t *plan.Target, flag string, feature syntax.ParamValue) string {
 	decided := t.Entry != nil && (t.Entry.Params[feature.Flag] != "" || slices.Contains(t.Entry.Omit, flag))
 	if feature.Flag == "" || decided {
 		return help

@@ -7,8 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/recording"
 	"lockcheck/specs"
 )
@@ -105,7 +105,7 @@ func (a *app) runReplay(o *replayOptions, args []string) error {
 }
 
 // replayTarget opens the model that was named, or else the recorded protocol.
-func (a *app) replayTarget(rec *recording.Recording, args []string) (*verify.Target, error) {
+func (a *app) replayTarget(rec *recording.Recording, args []string) (*plan.Target, error) {
 	loop := rec.Loop()
 	if len(args) == 2 {
 		t, err := a.resolve(args[1])

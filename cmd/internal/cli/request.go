@@ -10,10 +10,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/visited/disk"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/out"
@@ -95,7 +97,7 @@ func (r *requestFlags) applyImplied(cmd *cobra.Command) error {
 
 // plan applies the flags to the named protocol or file. Unless quiet, it prints
 // warnings and has the plan report its progress.
-func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool) (*verify.Plan, error) {
+func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool) (*plan.Plan, error) {
 	t, err := a.resolve(name)
 	if err != nil {
 		return nil, err
@@ -108,7 +110,7 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 	}
 	r.Params = givenParams(cmd.Flags())
 	r.ShortAdvice = !writesJSON(cmd)
-	p, err := t.Plan(r.Request)
+	p, err := verdict.Plan(t, r.Request)
 	if err != nil {
 		return nil, invariantError(t, r.Invariants, err)
 	}
@@ -130,7 +132,7 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 }
 
 // invariantError replaces the errors in an --invariant that is the name of a property.
-func invariantError(t *verify.Target, invariants []string, err error) error {
+func invariantError(t *plan.Target, invariants []string, err error) error {
 	if errors.As(err, new(*request.ModelError)) && t.Err() == nil {
 		syntax.InspectRules(t.Peek().Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 			if r.Kind == syntax.Property && slices.Contains(invariants, r.Name) {
@@ -148,7 +150,7 @@ func takesAnyClients(cmd *cobra.Command) bool {
 
 // showWarningsAndProgress prints the warnings about one or more plans of the same request, and
 // makes their searches report progress.
-func (a *app) showWarningsAndProgress(flagWarnings []string, plans ...*verify.Plan) error {
+func (a *app) showWarningsAndProgress(flagWarnings []string, plans ...*plan.Plan) error {
 	for _, warning := range flagWarnings {
 		a.warn(warning)
 	}
@@ -167,13 +169,13 @@ func (a *app) showWarningsAndProgress(flagWarnings []string, plans ...*verify.Pl
 
 // specError prints the trace that leads to a model error and returns the error
 // with its context. Other errors pass through.
-func (a *app) specError(p *verify.Plan, err error) error {
+func (a *app) specError(p *plan.Plan, err error) error {
 	var spec *checker.SpecError
 	if !errors.As(err, &spec) {
 		return err
 	}
 	if spec.Trace != nil {
-		if err := out.Steps(a.env.Err, p.Report(), spec.Trace); err != nil {
+		if err := out.Steps(a.env.Err, describe.Request(p), spec.Trace); err != nil {
 			return err
 		}
 	}
@@ -189,7 +191,7 @@ func (a *app) specError(p *verify.Plan, err error) error {
 	if remedy := report.ModelRemedy(spec); remedy != "" {
 		what += "\n" + remedy
 	}
-	if unfinished := verify.UnfinishedSearch(err); unfinished != "" {
+	if unfinished := plan.UnfinishedSearch(err); unfinished != "" {
 		what += "\n" + unfinished
 	}
 	return fmt.Errorf("%s\nthis is an error in the model, so its properties are undecided", what)

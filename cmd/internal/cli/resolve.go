@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/textfile"
 	"lockcheck/specs"
@@ -19,7 +19,7 @@ import (
 // resolve returns the protocol, product or file that an argument names; "-" is
 // standard input. It remembers the outcome, because the argument is resolved
 // once to declare the model's flags and again to run the command.
-func (a *app) resolve(name string) (*verify.Target, error) {
+func (a *app) resolve(name string) (*plan.Target, error) {
 	if name == "" || name != a.targetName {
 		a.targetName = name
 		a.target, a.targetErr = a.openTarget(name)
@@ -27,9 +27,9 @@ func (a *app) resolve(name string) (*verify.Target, error) {
 	return a.target, a.targetErr
 }
 
-func (a *app) openTarget(name string) (*verify.Target, error) {
+func (a *app) openTarget(name string) (*plan.Target, error) {
 	if name != "-" {
-		t, err := verify.Open(name)
+		t, err := plan.Open(name)
 		if err != nil {
 			return nil, err
 		}
@@ -40,7 +40,7 @@ func (a *app) openTarget(name string) (*verify.Target, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := verify.FromText("stdin", string(text))
+	t := plan.FromText("stdin", string(text))
 	t.Argument = name
 	return t, nil
 }
@@ -61,7 +61,7 @@ var (
 
 // isOtherFile reports whether name is a readable file that is not a model.
 func isOtherFile(name string) bool {
-	t, err := verify.Open(name)
+	t, err := plan.Open(name)
 	return err == nil && isNotModel(t.Err())
 }
 

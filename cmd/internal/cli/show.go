@@ -8,8 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/datasheet"
 	"lockcheck/specs"
 )
@@ -44,7 +45,7 @@ func (a *app) showSource(name string) error {
 		if _, missing := fs.Stat(specs.Files(), name); missing != nil {
 			return err
 		}
-		t = verify.FromFS(specs.Files(), name)
+		t = plan.FromFS(specs.Files(), name)
 	}
 	if isNotModel(t.Err()) {
 		return t.Err()
@@ -65,7 +66,7 @@ func (a *app) runShow(name string, summary bool) error {
 	if err != nil {
 		return err
 	}
-	p, err := t.Plan(request.Request{NoSymmetry: true, Untimed: true})
+	p, err := verdict.Plan(t, request.Request{NoSymmetry: true, Untimed: true})
 	if err == nil && p.Warnings != nil {
 		err = p.Warnings.Render(a.env.Err)
 	}

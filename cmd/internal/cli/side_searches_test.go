@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -13,7 +13,7 @@ import (
 )
 
 // realisticFlags returns --drift, --travel and --work as far as an entry has them.
-func realisticFlags(target *verify.Target, drift string) (flags []string) {
+func realisticFlags(target *plan.Target, drift string) (flags []string) {
 	for _, f := range [][2]string{{"drift", drift}, {"travel", "1ms"}, {"work", "250ms"}} {
 		if flag := target.FlagOf(f[0]); flag != "" {
 			flags = append(flags, "--"+flag, f[1])
@@ -33,7 +33,7 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 	for _, e := range sampleEntries(t, 64, products, "redis") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
-			target, err := verify.Library(e.Name)
+			target, err := plan.Library(e.Name)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker/engine"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify"
 )
 
 // simulateOptions are the flags of simulate.
@@ -60,7 +61,7 @@ func (a *app) runSimulate(cmd *cobra.Command, o *simulateOptions, name string) e
 	defer discardFiles(reports)
 	ctx, release := a.interruptible(stoppingWithAnswer, func() { discardFiles(reports) })
 	defer release()
-	r, err := p.Simulate(ctx, engine.WalkOptions{Seed: uint64(o.seed), Runs: int(o.runs), Steps: int(o.steps)})
+	r, err := verify.Simulate(ctx, p, engine.WalkOptions{Seed: uint64(o.seed), Runs: int(o.runs), Steps: int(o.steps)})
 	if err != nil {
 		return a.specError(p, err)
 	}

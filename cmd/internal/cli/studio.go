@@ -14,8 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio"
 	"lockcheck/cmd/internal/studio/engine"
 )
@@ -82,7 +82,7 @@ func (a *app) runStudio(o *studioOptions, chosen bool) error {
 		runtime.GOMAXPROCS(cores - 1)
 	}
 	// All that are answered at once share the memory.
-	s := studio.NewServer(l.Addr(), secret, &engine.Engine{Memory: verify.DefaultMemory() / int64(studio.AtOnce()), Timeout: engine.SearchTimeout})
+	s := studio.NewServer(l.Addr(), secret, &engine.Engine{Memory: plan.DefaultMemory() / int64(studio.AtOnce()), Timeout: engine.SearchTimeout})
 	server := &http.Server{
 		Handler: s, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 30 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10,
 	}

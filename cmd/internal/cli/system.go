@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/term"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/visited/disk"
 )
 
@@ -27,7 +27,7 @@ func System() Env {
 	if os.Getenv("GOGC") == "" {
 		keepHeapRoom(struct{}{})
 	}
-	if memory := verify.DefaultMemory(); memory > 0 && os.Getenv("GOMEMLIMIT") == "" {
+	if memory := plan.DefaultMemory(); memory > 0 && os.Getenv("GOMEMLIMIT") == "" {
 		disk.LimitHeap(memory) // or garbage could double it; --memory sets its own limit
 	}
 	stdout, err := os.Stdout.Stat()

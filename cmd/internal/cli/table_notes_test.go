@@ -12,8 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
@@ -112,7 +112,7 @@ func drawTable(t *testing.T, seed uint64) drawnTable {
 		return all
 	}
 	columns := shuffled(strings.Fields("ttl ttl-fencing redlock zkqueue zkqueue-fencing etcd k8s-lease pg-advisory row-lease lock-file"))[:3]
-	first, err := verify.Library(columns[0])
+	first, err := plan.Library(columns[0])
 	if err != nil {
 		t.Fatal(err)
 	}

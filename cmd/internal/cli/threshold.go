@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -15,7 +15,7 @@ import (
 type thresholdOptions struct {
 	requestFlags
 	document
-	vary verify.Range
+	vary advice.Range
 	full bool
 }
 
@@ -62,7 +62,7 @@ func (a *app) thresholdCommand() *cobra.Command {
 }
 
 func (o *thresholdOptions) asksForSummary(cmd *cobra.Command) bool {
-	return o.vary == verify.Range{} && !cmd.Flags().Changed("vary")
+	return o.vary == advice.Range{} && !cmd.Flags().Changed("vary")
 }
 
 func thresholdFormatError(cmd *cobra.Command, o *thresholdOptions, format string) error {
@@ -86,11 +86,11 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 	}
 	defer end()
 	if o.asksForSummary(cmd) {
-		tolerances := p.AdvisedTolerances
+		tolerances := advice.AdvisedTolerances
 		if o.format == "json" { // it has no place for advice
-			tolerances = p.Tolerances
+			tolerances = advice.Tolerances
 		}
-		t, err := tolerances(ctx)
+		t, err := tolerances(ctx, p)
 		if err != nil {
 			return a.specError(p, err)
 		}
@@ -102,7 +102,7 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 		defer a.failOnCaveats(t.Request.CaveatList)
 		return deliverAs(a, &o.document, file, toleranceFormats, t, false)
 	}
-	found, err := p.Threshold(ctx, o.vary)
+	found, err := advice.Threshold(ctx, p, o.vary)
 	if err != nil {
 		return a.specError(p, err)
 	}

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/listing"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -188,7 +188,7 @@ func (a *app) serverSettingHint(flag string) string {
 var renewalWords = []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}
 
 // renewalHint names the flag that makes a lock renew, or the one for its interval if it does already.
-func renewalHint(cmd *cobra.Command, t *verify.Target) string {
+func renewalHint(cmd *cobra.Command, t *plan.Target) string {
 	for _, d := range t.Peek().Head.Durations {
 		if d.Flag() != "renew" {
 			continue

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"runtime"
 
-	"lockcheck/checker/verify"
-
 	"github.com/spf13/cobra"
+
+	"lockcheck/checker/plan"
 )
 
 func (a *app) versionCommand() *cobra.Command {
@@ -20,6 +20,6 @@ func (a *app) versionCommand() *cobra.Command {
 }
 
 func (a *app) runVersion() error {
-	_, err := fmt.Fprintf(a.env.Out, "%s, %s %s/%s\n", verify.Tool, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	_, err := fmt.Fprintf(a.env.Out, "%s, %s %s/%s\n", plan.Tool, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	return err
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/out"
@@ -149,7 +149,7 @@ func (s *sheet) variants() {
 }
 
 // EntryFlags returns the flags by which a catalogue entry differs from its spec.
-func EntryFlags(t *verify.Target) (flags []string) {
+func EntryFlags(t *plan.Target) (flags []string) {
 	e := t.Entry
 	if e == nil {
 		return nil

@@ -8,8 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/listing"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/murphi"
@@ -19,7 +20,7 @@ import (
 )
 
 // Summary returns the short description of a plan's model. name is how the user named it.
-func Summary(p *verify.Plan, name string) string {
+func Summary(p *plan.Plan, name string) string {
 	s := newSheet(p)
 	s.heading()
 	s.summary(name)
@@ -28,7 +29,7 @@ func Summary(p *verify.Plan, name string) string {
 
 // Full returns the whole description of a plan's model. reservedFlags are the command line's own
 // flags; a product's option with such a name works only in a file.
-func Full(p *verify.Plan, reservedFlags []string) string {
+func Full(p *plan.Plan, reservedFlags []string) string {
 	s := newSheet(p)
 	s.heading()
 	s.details(reservedFlags)
@@ -38,11 +39,11 @@ func Full(p *verify.Plan, reservedFlags []string) string {
 // sheet is the description of a protocol.
 type sheet struct {
 	b     strings.Builder
-	p     *verify.Plan
+	p     *plan.Plan
 	entry specs.Entry // empty for a user's model
 }
 
-func newSheet(p *verify.Plan) *sheet {
+func newSheet(p *plan.Plan) *sheet {
 	s := &sheet{p: p}
 	if p.Target.Entry != nil {
 		s.entry = *p.Target.Entry
@@ -92,7 +93,7 @@ func (s *sheet) list(title string, items []string) {
 }
 
 func (s *sheet) heading() {
-	r := s.p.Report()
+	r := describe.Request(s.p)
 	head := r.Model.Name
 	if r.Model.Title != "" {
 		head += ": " + r.Model.Title

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // Extend implements cli.Backend. It keeps check and compare, and adds their flags.
@@ -70,7 +70,7 @@ func (d *Driver) warn(text string) {
 }
 
 // Check implements cli.Backend.
-func (d *Driver) Check(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+func (d *Driver) Check(ctx context.Context, p *plan.Plan) (*report.Report, error) {
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}

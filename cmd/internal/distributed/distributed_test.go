@@ -15,8 +15,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/bfs"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/distributed/rundir"
 	"lockcheck/model/effort"
@@ -104,23 +105,23 @@ func TestWorkersResolveRequestsLikeTheDriver(t *testing.T) {
 	if err := os.WriteFile(config, []byte("lockWatchdogTimeout: 9000\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	target, err := verify.Library("redisson")
+	target, err := plan.Library("redisson")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, err := target.Plan(request.Request{Config: config, Pause: "15s", Fencing: true})
+	want, err := verdict.Plan(target, request.Request{Config: config, Pause: "15s", Fencing: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := rundir.Open(t.Context(), rundir.Local{}, t.TempDir())
-	send := func() (*verify.Plan, error) {
+	send := func() (*plan.Plan, error) {
 		spec, err := encodePlan(want, request.Limits{})
 		if err := errors.Join(err, os.RemoveAll(config), dir.Put("spec", spec)); err != nil {
 			t.Fatal(err)
 		}
 		return loadPlan(dir, "spec")
 	}
-	if got, err := send(); err != nil || got.Key() != want.Key() {
+	if got, err := send(); err != nil || verdict.Key(got) != verdict.Key(want) {
 		t.Errorf("the worker has another plan: %v", err)
 	}
 	want.Request.Pause = "1s" // as if the worker read the request differently

@@ -6,30 +6,31 @@ import (
 	"fmt"
 
 	"lockcheck/checker/bfs"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/distributed/rundir"
 )
 
 const searchSpec = "search.spec"
 
 // search checks a plan with its search spread over the workers.
-func (d *Driver) search(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+func (d *Driver) search(ctx context.Context, p *plan.Plan) (*report.Report, error) {
 	spec, err := encodePlan(p, request.Limits{}) // limits may change when a run resumes
 	if err != nil {
 		return nil, err
 	}
 	err = d.open(ctx, fmt.Sprintf("%+q, request %.8x", p.Target.Name, sha256.Sum256(spec)))
 	if ctx.Err() != nil {
-		return p.CheckOn(ctx, nil) // reports the interruption at once
+		return verdict.CheckOn(ctx, p, nil) // reports the interruption at once
 	} else if err != nil {
 		return nil, err
 	}
 	if err := d.run.Dir.Put(searchSpec, spec); err != nil {
 		return nil, err
 	}
-	return p.CheckOn(ctx, &cluster{Dir: d.run.Dir, d: d})
+	return verdict.CheckOn(ctx, p, &cluster{Dir: d.run.Dir, d: d})
 }
 
 // cluster implements [bfs.Cluster].

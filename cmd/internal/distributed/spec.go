@@ -6,8 +6,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/visited"
 )
 
@@ -19,7 +20,7 @@ type spec struct {
 	request.Request
 }
 
-func encodePlan(p *verify.Plan, limits request.Limits) ([]byte, error) {
+func encodePlan(p *plan.Plan, limits request.Limits) ([]byte, error) {
 	s := spec{Name: p.Target.Name, File: p.Target.File, Files: map[string][]byte{}, Request: p.Request}
 	s.Limits, s.Settings = limits, settingsOf(p)
 	s.ShortAdvice = false // workers give no advice, and a run may be resumed with another format
@@ -31,7 +32,7 @@ func encodePlan(p *verify.Plan, limits request.Limits) ([]byte, error) {
 	return json.Marshal(s)
 }
 
-func settingsOf(p *verify.Plan) string {
+func settingsOf(p *plan.Plan) string {
 	text := fmt.Sprintf("%s %+q %+q %s", p.Deadlock, p.Properties, p.Settings.Params, p.Settings.Faults)
 	if p.Request.Timed {
 		for _, d := range p.Settings.Durations {
@@ -42,7 +43,7 @@ func settingsOf(p *verify.Plan) string {
 }
 
 // loadPlan reads a spec and compiles it.
-func loadPlan(b visited.Bucket, name string) (*verify.Plan, error) {
+func loadPlan(b visited.Bucket, name string) (*plan.Plan, error) {
 	data, err := b.Get(name)
 	if err != nil {
 		return nil, err
@@ -56,7 +57,7 @@ func loadPlan(b visited.Bucket, name string) (*verify.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := t.Plan(s.Request)
+	p, err := verdict.Plan(t, s.Request)
 	if err != nil {
 		return nil, err
 	}
@@ -66,13 +67,13 @@ func loadPlan(b visited.Bucket, name string) (*verify.Plan, error) {
 	return p, p.Compile()
 }
 
-func (s *spec) target() (*verify.Target, error) {
+func (s *spec) target() (*plan.Target, error) {
 	if len(s.Files) == 0 {
-		return verify.Library(s.Name)
+		return plan.Library(s.Name)
 	}
 	files := fstest.MapFS{}
 	for name, data := range s.Files {
 		files[name] = &fstest.MapFile{Data: data}
 	}
-	return verify.FromFS(files, s.File), nil
+	return plan.FromFS(files, s.File), nil
 }

@@ -11,8 +11,9 @@ import (
 	"sync"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/distributed/rundir"
 	"lockcheck/model/murphi"
 )
@@ -30,7 +31,7 @@ type outcome struct {
 }
 
 // checkWhole has one worker check a plan.
-func (d *Driver) checkWhole(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+func (d *Driver) checkWhole(ctx context.Context, p *plan.Plan) (*report.Report, error) {
 	spec, err := encodePlan(p, p.Request.Limits)
 	if err != nil {
 		return nil, err
@@ -44,7 +45,7 @@ func (d *Driver) checkWhole(ctx context.Context, p *verify.Plan) (*report.Report
 	name := fmt.Sprintf("checks/%.16x", sha256.Sum256(identity))
 	data, err := d.awaitCheck(ctx, name, spec)
 	if err != nil && errors.Is(err, ctx.Err()) {
-		return p.Check(ctx) // reports the interruption at once
+		return verdict.Check(ctx, p) // reports the interruption at once
 	} else if err != nil {
 		return nil, err
 	}
@@ -58,10 +59,10 @@ func (d *Driver) checkWhole(ctx context.Context, p *verify.Plan) (*report.Report
 	if o.Result, err = p.Restore(o.Result); err != nil {
 		return nil, &checker.InternalError{Model: p.Target.Name, Reason: "a worker's result does not replay: " + err.Error()}
 	}
-	if !report.Reproducible(o.Result) { // a resumed run should try again
+	if o.Result.CutShort() { // a resumed run should try again
 		err = d.run.Dir.Remove(ResultFile(name))
 	}
-	return p.ReportOf(o.Result), err
+	return verdict.ReportOf(p, o.Result), err
 }
 
 // awaitCheck returns the result file of a check.
@@ -96,15 +97,15 @@ func (w *Worker) runCheck(ctx context.Context, dir *rundir.Dir, name string) err
 
 // checkWithinMemory gives a check one job's share of the memory. A timed search
 // cannot spill, so if that is too little it runs again, alone.
-func (w *Worker) checkWithinMemory(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+func (w *Worker) checkWithinMemory(ctx context.Context, p *plan.Plan) (*report.Report, error) {
 	if w.Memory == 0 {
-		return p.Check(ctx)
+		return verdict.Check(ctx, p)
 	}
 	check := func(lock sync.Locker, memory int64) (*report.Report, error) {
 		lock.Lock()
 		defer lock.Unlock()
 		p.Request.Memory = memory
-		return p.Check(ctx)
+		return verdict.Check(ctx, p)
 	}
 	most := min(cmp.Or(p.Request.Memory, w.Memory), w.Memory)
 	r, err := check(w.memory.RLocker(), min(most, w.share()))

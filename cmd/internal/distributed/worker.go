@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/visited/disk"
 	"lockcheck/cmd/internal/distributed/rundir"
 )
@@ -88,10 +88,10 @@ func awaitRevocation(ctx context.Context, dir *rundir.Dir, c rundir.Claim) error
 type planPool struct {
 	mu    sync.Mutex
 	claim rundir.Claim
-	idle  []*verify.Plan
+	idle  []*plan.Plan
 }
 
-func (c *planPool) take(claim rundir.Claim) (p *verify.Plan) {
+func (c *planPool) take(claim rundir.Claim) (p *plan.Plan) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if n := len(c.idle); n > 0 && c.claim == claim {
@@ -100,7 +100,7 @@ func (c *planPool) take(claim rundir.Claim) (p *verify.Plan) {
 	return p
 }
 
-func (c *planPool) put(claim rundir.Claim, p *verify.Plan) {
+func (c *planPool) put(claim rundir.Claim, p *plan.Plan) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.claim != claim {
@@ -112,7 +112,7 @@ func (c *planPool) put(claim rundir.Claim, p *verify.Plan) {
 // TuneGC collects less often while memory is plentiful. Every task allocates new
 // buffers, and every collection has to scan the engine's large graph of pointers.
 func TuneGC() {
-	if limit := verify.DefaultMemory(); limit > 0 && os.Getenv("GOGC")+os.Getenv("GOMEMLIMIT") == "" {
+	if limit := plan.DefaultMemory(); limit > 0 && os.Getenv("GOGC")+os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetGCPercent(400)
 		debug.SetMemoryLimit(limit)
 	}

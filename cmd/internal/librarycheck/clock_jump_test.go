@@ -7,22 +7,24 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
-func searchJump(t *testing.T, lock string, req request.Request) (*verify.Plan, *report.Report) {
+func searchJump(t *testing.T, lock string, req request.Request) (*plan.Plan, *report.Report) {
 	t.Helper()
-	target, _ := verify.Library(lock)
-	p, err := target.Plan(req)
+	target, _ := plan.Library(lock)
+	p, err := verdict.Plan(target, req)
 	if err != nil {
 		return nil, nil
 	}
 	p.Request.Trusts = request.TrustRequest
-	r, err := p.Search(t.Context())
+	r, err := verdict.Search(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +44,7 @@ func TestVerdictFlipsAtTheNamedJump(t *testing.T) {
 		}
 
 		p, r := searchJump(t, lock, req)
-		if err := p.AddMargin(t.Context(), r); err != nil || r.Margin == nil {
+		if err := advice.AddMargin(t.Context(), p, r); err != nil || r.Margin == nil {
 			t.Fatalf("%s has no limit: %v", r.Command, err)
 		}
 		limit, _ := time.ParseDuration(r.Margin.Below)
@@ -77,7 +79,7 @@ func TestClockJumpAgreesWithItsLongForm(t *testing.T) {
 				sized := long
 				sized.Params = map[string]string{p.Target.FlagOf(role): size}
 				q, r := searchJump(t, entry.Name, sized)
-				if r != nil && q.ReportOf(r.Result).CaveatList.Of(report.CaveatIgnored).Texts() == nil {
+				if r != nil && verdict.ReportOf(q, r.Result).CaveatList.Of(report.CaveatIgnored).Texts() == nil {
 					want, applied = r, size
 				}
 			}

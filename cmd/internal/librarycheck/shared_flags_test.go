@@ -9,9 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/studio/engine"
@@ -106,7 +107,7 @@ func flagValues(text string) map[string]string {
 // askEveryFrontEnd spells one request for check, compare, a suite and the studio.
 func askEveryFrontEnd(t *testing.T, lock string, settings map[string]string) map[string]clitest.Output {
 	t.Helper()
-	target, err := verify.Library(lock)
+	target, err := plan.Library(lock)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -207,12 +208,12 @@ func TestStorageThatAcceptsNoWriteIsVacuous(t *testing.T) {
 		}
 	}
 	// The library's models have a rule of their own for an accepted write.
-	target := verify.FromFS(replaced(t, "work[c].sent) & current < TOP ==>", "work[c].sent) & false & current < TOP ==>"), "ttl.murphi")
-	p, err := target.Plan(request.Request{Faults: "pause", Properties: []string{"no-stale-write"}})
+	target := plan.FromFS(replaced(t, "work[c].sent) & current < TOP ==>", "work[c].sent) & false & current < TOP ==>"), "ttl.murphi")
+	p, err := verdict.Plan(target, request.Request{Faults: "pause", Properties: []string{"no-stale-write"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err := p.Check(t.Context()); err != nil || r.Vacuous != report.NoWrite {
+	if r, err := verdict.Check(t.Context(), p); err != nil || r.Vacuous != report.NoWrite {
 		t.Errorf("ttl without its rule Apply is not vacuous (%v)", err)
 	}
 }

@@ -5,8 +5,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -56,11 +57,11 @@ var witnesses = map[string]witness{
 func TestEveryPropertyCanBeViolated(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	for _, lock := range sharedFlagLocks {
-		target, err := verify.Library(lock)
+		target, err := plan.Library(lock)
 		if err != nil {
 			t.Fatal(err)
 		}
-		p, err := target.Plan(request.Request{})
+		p, err := verdict.Plan(target, request.Request{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -74,7 +75,7 @@ func TestEveryPropertyCanBeViolated(t *testing.T) {
 					if got := w.decide(t, target, q.Name); got != checker.Holds {
 						t.Errorf("without the bug: %s", got)
 					}
-					broken = verify.FromFS(replaced(t, w.correct, w.bug), target.File)
+					broken = plan.FromFS(replaced(t, w.correct, w.bug), target.File)
 				}
 				if got := w.decide(t, broken, q.Name); got != checker.Violated {
 					t.Errorf("%s with %+v", got, w)
@@ -84,7 +85,7 @@ func TestEveryPropertyCanBeViolated(t *testing.T) {
 	}
 }
 
-func (w witness) decide(t *testing.T, target *verify.Target, property string) checker.Decision {
+func (w witness) decide(t *testing.T, target *plan.Target, property string) checker.Decision {
 	t.Helper()
 	req := request.Request{Params: flagValues(w.settings), Properties: []string{property}, Limits: request.Limits{Headline: true, MaxStates: 200_000}}
 	req.Faults = cmp.Or(req.Params["faults"], "none")
@@ -92,12 +93,12 @@ func (w witness) decide(t *testing.T, target *verify.Target, property string) ch
 	if target.FlagOf("nodes") != "" {
 		req.Params["nodes"] = "3"
 	}
-	p, err := target.Plan(req)
+	p, err := verdict.Plan(target, req)
 	if err != nil {
 		t.Fatal(err)
 	}
 	p.Request.Trusts = request.TrustRequest
-	r, err := p.Search(t.Context())
+	r, err := verdict.Search(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

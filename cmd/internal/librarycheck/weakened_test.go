@@ -9,8 +9,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -62,16 +63,16 @@ func checkWeakened(t *testing.T, e specs.Entry, w specs.Weakening) *checker.Resu
 	maps.Copy(params, w.Params)
 	bare := e
 	bare.Params, bare.Properties = nil, e.Properties
-	target := &verify.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: &bare}
+	target := &plan.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: &bare}
 	if w.Replace != "" {
 		target.Fsys = replaced(t, w.Replace, w.With)
 	}
-	p, err := target.Plan(request.Request{Faults: w.Faults, Properties: w.Properties, Params: params})
+	p, err := verdict.Plan(target, request.Request{Faults: w.Faults, Properties: w.Properties, Params: params})
 	if err != nil {
 		t.Fatal(err)
 	}
 	p.Request.Trusts = request.TrustRequest
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

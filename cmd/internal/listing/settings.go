@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -26,7 +27,7 @@ func matchingFlags(query string) ([]Topic, error) {
 			continue
 		}
 		searchedSpecs[entry.Spec] = true
-		target, err := verify.Library(entry.Name)
+		target, err := plan.Library(entry.Name)
 		if err != nil {
 			return nil, err
 		}
@@ -49,7 +50,7 @@ func matchingFlags(query string) ([]Topic, error) {
 }
 
 // withTopic adds a setting of a lock, unless its title is there already or the lock rejects it.
-func withTopic(topics []Topic, title string, s setting, target *verify.Target) []Topic {
+func withTopic(topics []Topic, title string, s setting, target *plan.Target) []Topic {
 	if slices.ContainsFunc(topics, func(t Topic) bool { return t.Title == title }) {
 		return topics
 	}
@@ -69,7 +70,7 @@ type setting struct {
 
 // settingsOf returns every value of a library lock's parameters, and its default durations. A
 // parameter's default comes last, because another value makes the better example.
-func settingsOf(target *verify.Target) (all []setting) {
+func settingsOf(target *plan.Target) (all []setting) {
 	legends := legendsOf(target.Peek())
 	for _, param := range murphi.Params(target.Peek()) {
 		meanings := legendFor(param.Values, legends)
@@ -89,11 +90,11 @@ func settingsOf(target *verify.Target) (all []setting) {
 
 // command returns a valid check of a lock with the setting, or "". It adds a job that reads if
 // the setting needs one, as a version check does.
-func (s setting) command(target *verify.Target) string {
+func (s setting) command(target *plan.Target) string {
 	for _, params := range []map[string]string{{}, {"workload": "rmw"}} {
 		params[s.flag] = s.value
 		req := request.Request{Params: params, Timed: s.isDuration}
-		if _, err := target.Plan(req); err == nil {
+		if _, err := verdict.Plan(target, req); err == nil {
 			return "lockcheck check " + req.Command(target.Name)
 		}
 	}

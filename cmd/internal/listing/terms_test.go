@@ -4,14 +4,14 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 )
 
 // A group would silently stop helping if the models renamed their flag or value.
 func TestEveryGroupOfTermsNamesASetting(t *testing.T) {
 	var settings []setting
 	for _, name := range []string{"ttl", "redlock"} {
-		target, err := verify.Library(name)
+		target, err := plan.Library(name)
 		if err != nil {
 			t.Fatal(err)
 		}

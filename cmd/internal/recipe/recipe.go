@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/out/code"
 	"lockcheck/specs"
 )
@@ -35,7 +35,7 @@ func fileOf(entry *specs.Entry, name, language string) (file code.File, found bo
 // ForLock returns the lock's own recipe, or the version check if that is the plan's guard or
 // the only recipe in the language. An empty language means the product's. found is false if
 // no recipe suits the lock.
-func ForLock(p *verify.Plan, language string) (choice Choice, found bool) {
+func ForLock(p *plan.Plan, language string) (choice Choice, found bool) {
 	entry := p.Target.Entry
 	if entry.Recipe == "" {
 		return Choice{}, false
@@ -63,13 +63,13 @@ func ForLock(p *verify.Plan, language string) (choice Choice, found bool) {
 }
 
 // OwnSuits reports whether the lock has a recipe of its own, with the plan's guard and token.
-func OwnSuits(p *verify.Plan) bool {
+func OwnSuits(p *plan.Plan) bool {
 	choice, found := ForLock(p, "")
 	return found && choice.Name == p.Target.Entry.Name && choice.Warning == ""
 }
 
 // VersionCheck returns the recipe that works under any lock. An empty language means the product's.
-func VersionCheck(p *verify.Plan, language string) Choice {
+func VersionCheck(p *plan.Plan, language string) Choice {
 	choice := Choice{Name: specs.VersionCheck}
 	choice.File, _ = fileOf(p.Target.Entry, choice.Name, cmp.Or(language, p.Target.Entry.Language)) // it exists in every language
 
@@ -81,7 +81,7 @@ func VersionCheck(p *verify.Plan, language string) Choice {
 }
 
 // difference names the plan's guard or token if the recipe has another, and otherwise returns "".
-func difference(p *verify.Plan, recipe string) string {
+func difference(p *plan.Plan, recipe string) string {
 	for _, flag := range []string{"guard", "token"} {
 		implemented := specs.RecipeParams(recipe)[flag]
 		asked := p.Settings.Params[flag]
@@ -99,7 +99,7 @@ func difference(p *verify.Plan, recipe string) string {
 }
 
 // givesGuard reports whether the user chose the plan's guard with a flag.
-func givesGuard(p *verify.Plan) bool {
+func givesGuard(p *plan.Plan) bool {
 	return p.Request.Fencing || p.Request.NoFencing || p.Request.Params["guard"] != ""
 }
 

@@ -5,17 +5,17 @@ import (
 	"testing"
 
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
-func plan(t *testing.T, lock string, request request.Request) *verify.Plan {
+func plan(t *testing.T, lock string, request request.Request) *plan.Plan {
 	t.Helper()
-	target, err := verify.Library(lock)
+	target, err := plan.Library(lock)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Plan(request)
+	p, err := verdict.Plan(target, request)
 	if err != nil {
 		t.Fatal(err)
 	}

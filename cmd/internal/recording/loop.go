@@ -5,13 +5,13 @@ import (
 	"path/filepath"
 	"slices"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/specs"
 )
 
 // Loop returns the model of a product's loop if r records a check of an outage or a
 // failover, and otherwise nil.
-func (r *Recording) Loop() *verify.Target {
+func (r *Recording) Loop() *plan.Target {
 	if t := r.loopIn(specs.Loops()); t != nil {
 		return t
 	}
@@ -25,7 +25,7 @@ func (r *Recording) Loop() *verify.Target {
 
 // IsAbout reports whether a recording of a [Recording.Loop] was made for the lock t. It has the name
 // that the lock's results show, which is that of its `--! protocol` if it has one.
-func (r *Recording) IsAbout(t *verify.Target) bool {
+func (r *Recording) IsAbout(t *plan.Target) bool {
 	if t.Entry != nil {
 		return r.namesEntry(t.Entry)
 	}
@@ -41,13 +41,13 @@ func (r *Recording) namesEntry(entry *specs.Entry) bool {
 }
 
 // loopIn returns the recorded loop model of a library, or nil.
-func (r *Recording) loopIn(library fs.FS) *verify.Target {
+func (r *Recording) loopIn(library fs.FS) *plan.Target {
 	_, isEntry := specs.Find(r.Model)
 	if info, err := fs.Stat(library, "loop/"+r.file); err != nil || info.IsDir() {
 		return nil
 	}
 	// A user's model may have the same file name, or else declare its takeover.
-	if t := verify.FromFS(library, "loop/"+r.file); isEntry || t.Checksum() == r.checksum {
+	if t := plan.FromFS(library, "loop/"+r.file); isEntry || t.Checksum() == r.checksum {
 		return t
 	}
 	return nil

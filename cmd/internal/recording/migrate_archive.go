@@ -7,14 +7,14 @@ import (
 	"slices"
 	"testing/fstest"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
 // archived returns t as it was in the release that r was recorded with, or nil.
 // The checksum decides, since builds between releases share a version number.
-func (r *Recording) archived(t *verify.Target) (old *verify.Target, release string) {
+func (r *Recording) archived(t *plan.Target) (old *plan.Target, release string) {
 	for release, library := range specs.Releases() {
 		switch {
 		case t.Entry != nil:
@@ -33,12 +33,12 @@ func (r *Recording) archived(t *verify.Target) (old *verify.Target, release stri
 
 // releasedEntry returns the recorded spec of a released library, or nil if t is
 // another protocol. The entry may since have been renamed or moved to another spec.
-func (r *Recording) releasedEntry(t *verify.Target, library fs.FS) *verify.Target {
+func (r *Recording) releasedEntry(t *plan.Target, library fs.FS) *plan.Target {
 	if !r.namesEntry(t.Entry) {
 		return nil
 	}
 	entry := &specs.Entry{Name: r.Model, Spec: r.file, Params: maps.Clone(t.Entry.Params)}
-	old := &verify.Target{Name: t.Name, Fsys: library, File: r.file, Entry: entry}
+	old := &plan.Target{Name: t.Name, Fsys: library, File: r.file, Entry: entry}
 	// Today's catalogue only supplies parameters that the recording omits.
 	maps.DeleteFunc(entry.Params, func(flag, _ string) bool {
 		_, recorded := r.request.Params[flag]
@@ -48,7 +48,7 @@ func (r *Recording) releasedEntry(t *verify.Target, library fs.FS) *verify.Targe
 }
 
 // withParts returns a user's model with its includes taken from a released library.
-func withParts(t *verify.Target, library fs.FS) *verify.Target {
+func withParts(t *plan.Target, library fs.FS) *plan.Target {
 	files := fstest.MapFS{}
 	_ = fs.WalkDir(library, ".", func(name string, _ fs.DirEntry, _ error) error { // the archive is in memory
 		if text, err := fs.ReadFile(library, name); err == nil { // not a directory
@@ -61,5 +61,5 @@ func withParts(t *verify.Target, library fs.FS) *verify.Target {
 			files[s.Name] = &fstest.MapFile{Data: []byte(s.Text)}
 		}
 	}
-	return &verify.Target{Name: t.Name, Fsys: files, File: t.File, Dir: t.Dir}
+	return &plan.Target{Name: t.Name, Fsys: files, File: t.File, Dir: t.Dir}
 }

@@ -9,10 +9,12 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/murphi"
 )
@@ -37,7 +39,7 @@ const (
 // A recording of a released spec, or of a model that includes released parts, is
 // validated against that release. It is shown on the current spec if it is still
 // a run of that, and otherwise on the released one, with a note.
-func (r *Recording) Replay(t *verify.Target, warn func(string)) (*report.Report, error) {
+func (r *Recording) Replay(t *plan.Target, warn func(string)) (*report.Report, error) {
 	if err := t.Err(); err != nil {
 		return nil, err
 	}
@@ -66,9 +68,9 @@ func (r *Recording) Replay(t *verify.Target, warn func(string)) (*report.Report,
 
 // replayOn replays the recording on one version of the model. A check of a model that breaks the rules
 // of an ordinal records a run with plain tokens, so it tries those too.
-func (r *Recording) replayOn(t *verify.Target, s strictness) (*report.Report, error) {
+func (r *Recording) replayOn(t *plan.Target, s strictness) (*report.Report, error) {
 	var first error
-	for _, variant := range append([]*verify.Target{t}, t.PlainVariants()...) {
+	for _, variant := range append([]*plan.Target{t}, t.PlainVariants()...) {
 		var replayed *report.Report
 		p, err := r.plan(variant)
 		if err == nil {
@@ -93,16 +95,16 @@ func (r *Recording) named(replayed *report.Report, err error) (*report.Report, e
 }
 
 // madeWith reports whether t is the very model that r was recorded with.
-func (r *Recording) madeWith(t *verify.Target) bool {
+func (r *Recording) madeWith(t *plan.Target) bool {
 	if len(r.request.Invariants) == 0 {
 		return t.Checksum() == r.checksum
 	}
 	p, err := r.plan(t) // added invariants are part of the checksum
-	return err == nil && p.Report().Model.SHA256 == r.checksum
+	return err == nil && describe.Request(p).Model.SHA256 == r.checksum
 }
 
 // plan applies the recorded configuration, narrowed to the recorded property.
-func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
+func (r *Recording) plan(t *plan.Target) (*plan.Plan, error) {
 	req := r.request
 	req.Literal = true
 	req.Params = maps.Clone(req.Params)
@@ -162,14 +164,14 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 }
 
 // planRequest plans the recorded request. A missed takeover violates a property that the model lacks.
-func (r *Recording) planRequest(t *verify.Target, req request.Request) (*verify.Plan, error) {
-	p, err := t.Plan(req)
+func (r *Recording) planRequest(t *plan.Target, req request.Request) (*plan.Plan, error) {
+	p, err := verdict.Plan(t, req)
 	if err == nil {
 		return p, nil
 	}
 	req.Properties = nil
-	if p, other := t.Plan(req); other == nil && p.AddsProperty(r.property) {
-		return p.TakeoverPlan(r.durations)
+	if p, other := verdict.Plan(t, req); other == nil && verdict.AddsProperty(p, r.property) {
+		return verdict.TakeoverPlan(p, r.durations)
 	}
 	return nil, err
 }
@@ -177,7 +179,7 @@ func (r *Recording) planRequest(t *verify.Target, req request.Request) (*verify.
 // A replayer replays a recording on one configured model.
 type replayer struct {
 	*Recording
-	p          *verify.Plan
+	p          *plan.Plan
 	strictness strictness
 }
 
@@ -224,7 +226,7 @@ func (x *replayer) report(run *replay.Run) (*report.Report, error) {
 	case x.loop != nil:
 		t := run.Trace()
 		t.Loop = x.loop
-		return x.p.LoopReport(x.property, t)
+		return describe.LoopReport(x.p, x.property, t)
 	case x.property == "" && x.strictness != sameVerdict:
 		return run.Report(run.MostSevere(), report.Replayed)
 	case x.property != "" && q == nil:

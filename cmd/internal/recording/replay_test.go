@@ -11,9 +11,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/out"
 )
@@ -28,9 +29,9 @@ func read(t testing.TB, name string) string {
 	return string(text)
 }
 
-func library(t *testing.T, name string) *verify.Target {
+func library(t *testing.T, name string) *plan.Target {
 	t.Helper()
-	target, err := verify.Library(name)
+	target, err := plan.Library(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +39,7 @@ func library(t *testing.T, name string) *verify.Target {
 }
 
 // outcome returns the verdict and any warnings, or the error's text.
-func outcome(t testing.TB, text string, target *verify.Target) (string, bool) {
+func outcome(t testing.TB, text string, target *plan.Target) (string, bool) {
 	t.Helper()
 	rec, err := Parse("run.json", []byte(text), "")
 	if err != nil {
@@ -66,12 +67,12 @@ func TestEveryFieldOfTheRunIsValidated(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, _ := outcome(t, read(t, file), verify.FromText("door.murphi", model)); got != "unsafe " {
+		if got, _ := outcome(t, read(t, file), plan.FromText("door.murphi", model)); got != "unsafe " {
 			t.Fatalf("%s: %s", file, got)
 		}
 		rejected := 0
 		mutants(t, root.value, func(change string, text []byte) {
-			if _, ok := outcome(t, string(text), verify.FromText("door.murphi", model)); !ok {
+			if _, ok := outcome(t, string(text), plan.FromText("door.murphi", model)); !ok {
 				rejected++
 			} else if !harmless.MatchString(change) && !regexp.MustCompile(alsoHarmless).MatchString(change) {
 				t.Errorf("%s: accepted %s", file, change)
@@ -97,7 +98,7 @@ func TestChangedModel(t *testing.T) {
 		{"weaker property", "<= ROOM", "<= ROOM + 1", "room is not violated"},
 	} {
 		for _, file := range []string{"door.json", "door.itf.json"} {
-			got, _ := outcome(t, read(t, file), verify.FromText("door.murphi", strings.ReplaceAll(read(t, "door.murphi"), c.from, c.to)))
+			got, _ := outcome(t, read(t, file), plan.FromText("door.murphi", strings.ReplaceAll(read(t, "door.murphi"), c.from, c.to)))
 			if !regexp.MustCompile(c.want).MatchString(got) {
 				t.Errorf("%s, %s: got %q, want %q", c.name, file, got, c.want)
 			}
@@ -119,7 +120,7 @@ func TestReleasedRecordings(t *testing.T) {
 }
 
 func TestRunThatOnlyTheReleasedSpecAllows(t *testing.T) {
-	target := verify.FromText("lease.murphi", read(t, "door.murphi"))
+	target := plan.FromText("lease.murphi", read(t, "door.murphi"))
 	target.Entry = library(t, "lease").Entry
 	text := read(t, "0.1.0/lease.json")
 	if got, _ := outcome(t, text, target); !strings.HasPrefix(got, "unsafe ") || !strings.Contains(got, "the model of lockcheck 0.1.0") {
@@ -133,7 +134,7 @@ func TestRunThatOnlyTheReleasedSpecAllows(t *testing.T) {
 func TestArchiveHasTheRecordedModel(t *testing.T) {
 	const samples = "../../../lockcheck/testdata/compat/0.2.0/"
 	for file, protocol := range map[string]string{"curator-timed.json": "curator", "invariant.itf.json": "row-lease"} {
-		moved := verify.FromText("door.murphi", read(t, "door.murphi"))
+		moved := plan.FromText("door.murphi", read(t, "door.murphi"))
 		moved.Entry = library(t, protocol).Entry
 		moved.Entry.Name, moved.Entry.Aliases = "renamed", []string{protocol}
 		if got, _ := outcome(t, read(t, samples+file), moved); !strings.HasPrefix(got, "unsafe ") || !strings.Contains(got, "the model of lockcheck 0.2.0") {
@@ -145,18 +146,18 @@ func TestArchiveHasTheRecordedModel(t *testing.T) {
 		t.Fatal(err)
 	}
 	for edit, want := range map[string]string{"": "0.2.0", "-- edited": ""} {
-		if _, got := rec.archived(verify.FromText("locks/mine.murphi", read(t, samples+"my-row-lease.murphi")+edit)); got != want {
+		if _, got := rec.archived(plan.FromText("locks/mine.murphi", read(t, samples+"my-row-lease.murphi")+edit)); got != want {
 			t.Errorf("a user's model with %q: release %q, want %q", edit, got, want)
 		}
 	}
 }
 
 func TestFairnessCounterexample(t *testing.T) {
-	p, err := library(t, "ttl").Plan(request.Request{Faults: "none", Fair: true})
+	p, err := verdict.Plan(library(t, "ttl"), request.Request{Faults: "none", Fair: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -197,7 +198,7 @@ func TestBigintsAreCompared(t *testing.T) {
 		`{"#bigint":1}`:     "want an integer in a string",
 	} {
 		text := strings.Replace(doorWithBigints(t), `{"#bigint":"1"}`, integer, 1)
-		got, _ := outcome(t, text, verify.FromText("door.murphi", read(t, "door.murphi")))
+		got, _ := outcome(t, text, plan.FromText("door.murphi", read(t, "door.murphi")))
 		if !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", integer, got, want)
 		}
@@ -209,5 +210,5 @@ func FuzzReplay(f *testing.F) {
 	f.Add(read(f, "door.json"))
 	f.Add(read(f, "door.itf.json"))
 	model := read(f, "door.murphi")
-	f.Fuzz(func(t *testing.T, text string) { outcome(t, text, verify.FromText("door.murphi", model)) })
+	f.Fuzz(func(t *testing.T, text string) { outcome(t, text, plan.FromText("door.murphi", model)) })
 }

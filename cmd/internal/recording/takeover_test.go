@@ -4,20 +4,21 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
 
 // missedTakeover returns the JSON of a check that misses --max-failover.
-func missedTakeover(t *testing.T, target *verify.Target, req request.Request) string {
+func missedTakeover(t *testing.T, target *plan.Target, req request.Request) string {
 	t.Helper()
-	p, err := target.Plan(req)
+	p, err := verdict.Plan(target, req)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,9 +30,9 @@ func missedTakeover(t *testing.T, target *verify.Target, req request.Request) st
 }
 
 func TestGenericTakeoverIsAboutItsLock(t *testing.T) {
-	named := verify.FromText("mine.murphi", specs.HeartbeatStarter)
-	unnamed := verify.FromText("locks/other.murphi", strings.Replace(specs.HeartbeatStarter, "--! protocol", "-- protocol", 1))
-	targets := []*verify.Target{named, unnamed, library(t, "redis-py"), library(t, "symfony")}
+	named := plan.FromText("mine.murphi", specs.HeartbeatStarter)
+	unnamed := plan.FromText("locks/other.murphi", strings.Replace(specs.HeartbeatStarter, "--! protocol", "-- protocol", 1))
+	targets := []*plan.Target{named, unnamed, library(t, "redis-py"), library(t, "symfony")}
 
 	for _, recorded := range targets {
 		rec, err := Parse("run.json", []byte(missedTakeover(t, recorded, request.Request{MaxFailover: "1s"})), "")
@@ -50,13 +51,13 @@ func TestOwnTakeoverReplaysOnlyOnItsModel(t *testing.T) {
 	repaired := strings.NewReplacer(
 		"--! duration SKEW", "--! duration WORK 1s \"time for the job\" role work\n--! duration SKEW",
 		"C3 delay [0, inf)", "C3 delay [0, WORK]").Replace(specs.HeartbeatStarter)
-	slow := verify.FromText("mine.murphi", strings.Replace(repaired, "[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, 1m]", 1))
+	slow := plan.FromText("mine.murphi", strings.Replace(repaired, "[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, 1m]", 1))
 	text := missedTakeover(t, slow, request.Request{MaxFailover: "40s", Timed: true, Faults: "none", Params: map[string]string{"job-time": "7s"}})
 
 	if got, _ := outcome(t, text, slow); got != "unsafe " {
 		t.Errorf("on its own model: %s", got)
 	}
-	if got, ok := outcome(t, text, verify.FromText("mine.murphi", repaired)); ok {
+	if got, ok := outcome(t, text, plan.FromText("mine.murphi", repaired)); ok {
 		t.Errorf("on the repaired model: %s", got)
 	}
 	if got, ok := outcome(t, strings.ReplaceAll(text, "fails-over", "other"), slow); ok || strings.Contains(got, "all steps are possible") {

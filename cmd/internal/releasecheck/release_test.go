@@ -15,7 +15,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -207,7 +207,7 @@ func (x trial) aroundLimit(r request) (both []request) {
 
 // copyWithOnePart saves the released spec with at most one of its parts, and returns its path.
 func (x trial) copyWithOnePart(random *rand.Rand, entry specs.Entry) string {
-	sources := verify.FromFS(x.library, entry.Spec).Peek().Sources
+	sources := plan.FromFS(x.library, entry.Spec).Peek().Sources
 	files := fstest.MapFS{}
 	for _, i := range []int{0, random.IntN(len(sources))} {
 		files[sources[i].Name] = &fstest.MapFile{Data: []byte(sources[i].Text)}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -74,7 +74,7 @@ func drawEntry(random *rand.Rand) specs.Entry {
 // drawRequest takes its flags from the released spec, so that it notices one that today's has lost.
 // The request may be invalid.
 func drawRequest(random *rand.Rand, entry specs.Entry, released fs.FS) request {
-	spec := verify.FromFS(released, entry.Spec).Peek()
+	spec := plan.FromFS(released, entry.Spec).Peek()
 	r := request{lock: entry.Name}
 	sometimes := func(percent int, flag string, values ...string) {
 		if random.IntN(100) < percent && len(r.settings) < maxSettings {

@@ -5,9 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/effort"
 )
@@ -26,11 +27,11 @@ func TestPacedRunsReplay(t *testing.T) {
 		// B's release would end this violation, so B must acquire the lock as A resumes.
 		{"ttl", request.Request{Pause: "45s", Invariants: []string{"!(stale & exists c: client do holds(c) end)"}, Properties: []string{"tokens-increase"}}, []time.Duration{0, 30, 45}},
 	} {
-		target, err := verify.Library(c.name)
+		target, err := plan.Library(c.name)
 		must(t, err)
-		p, err := target.Plan(c.request)
+		p, err := verdict.Plan(target, c.request)
 		must(t, err)
-		r, err := p.Check(t.Context())
+		r, err := verdict.Check(t.Context(), p)
 		must(t, err)
 		q := r.Paced(r.Violation())
 

@@ -9,10 +9,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
 	"lockcheck/checker/engine"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/script"
-	"lockcheck/checker/verify"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi/syntax"
 )
@@ -33,7 +34,7 @@ type Property struct {
 }
 
 // Properties returns the properties of a plan that a finite run can violate.
-func Properties(p *verify.Plan) (all []Property) {
+func Properties(p *plan.Plan) (all []Property) {
 	evaluator := p.NewJudge()
 	for row := range evaluator.SpecRow() {
 		all = append(all, propertyAt(evaluator, row))
@@ -42,7 +43,7 @@ func Properties(p *verify.Plan) (all []Property) {
 }
 
 // Find returns the one of [Properties] that has a name, or nil.
-func Find(p *verify.Plan, name string) *Property {
+func Find(p *plan.Plan, name string) *Property {
 	if evaluator := p.NewJudge(); evaluator.Row(name) >= 0 {
 		return new(propertyAt(evaluator, evaluator.Row(name)))
 	}
@@ -56,20 +57,20 @@ func propertyAt(evaluator *engine.Judge, row int) Property {
 
 // Run is a finite run of a plan's model.
 type Run struct {
-	Plan      *verify.Plan
+	Plan      *plan.Plan
 	Times     []*big.Rat // of the steps, in nanoseconds; nil if the run is untimed
 	evaluator *engine.Judge
 	run       *interpreter.Run
 }
 
 // OfTrace takes the steps of a trace again.
-func OfTrace(p *verify.Plan, t *checker.Trace) (*Run, error) {
+func OfTrace(p *plan.Plan, t *checker.Trace) (*Run, error) {
 	run, err := engine.Replay(t, p.Model, p.Ranks)
 	return &Run{p, t.Times, p.NewJudge(), run}, err
 }
 
 // Play plays a script, and says why the run ends.
-func Play(p *verify.Plan, s script.Script) (run *Run, ends string, err error) {
+func Play(p *plan.Plan, s script.Script) (run *Run, ends string, err error) {
 	played, err := script.Play(p.Model, p.Settings, p.Ranks, s)
 	if err != nil {
 		return nil, "", err
@@ -80,7 +81,7 @@ func Play(p *verify.Plan, s script.Script) (run *Run, ends string, err error) {
 // Retrace finds the run that matches a start state and recorded steps. With a
 // misfit it returns the run up to the first wrong value, or nil if a step is
 // impossible.
-func Retrace(p *verify.Plan, steps []Recorded, times []*big.Rat) (*Run, *Misfit) {
+func Retrace(p *plan.Plan, steps []Recorded, times []*big.Rat) (*Run, *Misfit) {
 	run, misfit := interpreter.Retrace(p.Model, steps[0], steps[1:], p.Ranks)
 	if misfit != nil {
 		run, times = misfit.Run, times[:min(misfit.Step, len(times))]
@@ -161,7 +162,7 @@ func (r *Run) MostSevere() *Property {
 func (r *Run) Report(q *Property, origin report.Origin) (*report.Report, error) {
 	t := r.Trace()
 	if q == nil {
-		return r.Plan.TraceReport(r.evaluator, t, -1, origin), nil
+		return describe.TraceReport(r.Plan, r.evaluator, t, -1, origin), nil
 	}
 	switch r.evaluator.Judge(q.row, r.run, t) {
 	case engine.Kept:
@@ -169,5 +170,5 @@ func (r *Run) Report(q *Property, origin report.Origin) (*report.Report, error) 
 	case engine.Open:
 		return nil, fmt.Errorf("deciding %s takes a search; run `lockcheck check`", q.Name)
 	}
-	return r.Plan.TraceReport(r.evaluator, t, q.row, origin), nil
+	return describe.TraceReport(r.Plan, r.evaluator, t, q.row, origin), nil
 }

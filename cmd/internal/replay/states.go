@@ -2,8 +2,8 @@ package replay
 
 import (
 	"lockcheck/checker/engine"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/model/interpreter"
 )
 
@@ -11,12 +11,12 @@ import (
 type Observer = interpreter.Observer
 
 // NewObserver returns an observer of the named functions, or of all.
-func NewObserver(p *verify.Plan, funcs ...string) *Observer {
+func NewObserver(p *plan.Plan, funcs ...string) *Observer {
 	return interpreter.NewObserver(p.Model, p.Ranks, funcs...)
 }
 
 // Explore returns the graph of all states, or nil if there are more than limit.
-func Explore(p *verify.Plan, limit int) *report.StateGraph {
+func Explore(p *plan.Plan, limit int) *report.StateGraph {
 	g, ok := interpreter.Explore(p.SearchedModel(), interpreter.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
 	if !ok {
 		return nil

@@ -3,18 +3,18 @@ package replay
 import (
 	"fmt"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/interpreter"
 )
 
 // Walk is an untimed run whose steps the caller chooses one by one.
 type Walk struct {
 	*interpreter.Walk
-	plan *verify.Plan
+	plan *plan.Plan
 }
 
 // NewWalk begins a walk in a start state, counted from 1.
-func NewWalk(p *verify.Plan, start int) (*Walk, error) {
+func NewWalk(p *plan.Plan, start int) (*Walk, error) {
 	first, err := interpreter.StartStep(p.Model, start-1, p.Ranks)
 	if err != nil {
 		return nil, fmt.Errorf("%s has no start state %d", p.Target.Name, start)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -40,7 +40,7 @@ func TestRumurChecksEverySpec(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, line := range lines {
-		target, err := verify.Open(strings.Fields(line)[0])
+		target, err := plan.Open(strings.Fields(line)[0])
 		if err != nil {
 			t.Fatal(err)
 		}

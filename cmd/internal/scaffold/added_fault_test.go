@@ -5,8 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 )
 
 func TestFaultThatAUserAddsToAStarterIsOn(t *testing.T) {
@@ -29,7 +30,7 @@ func TestFaultThatAUserAddsToAStarterIsOn(t *testing.T) {
 // defaultFaults returns the sorted faults of a check without flags.
 func defaultFaults(t *testing.T, text string) (kinds []string) {
 	t.Helper()
-	plan, err := verify.FromText("m.murphi", text).Plan(request.Request{})
+	plan, err := verdict.Plan(plan.FromText("m.murphi", text), request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

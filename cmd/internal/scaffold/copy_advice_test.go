@@ -8,10 +8,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -24,19 +26,19 @@ func must[T any](v T, err error) T {
 }
 
 // editedCopy returns the detailed copy of a lock, with pairs of old and new text replaced.
-func editedCopy(t *testing.T, name string, edits ...string) *verify.Target {
+func editedCopy(t *testing.T, name string, edits ...string) *plan.Target {
 	t.Helper()
-	text := must(copyOfEntry(must(verify.Library(name)).Entry)).Text
+	text := must(copyOfEntry(must(plan.Library(name)).Entry)).Text
 	for i := 0; i < len(edits); i += 2 {
 		if !strings.Contains(text, edits[i]) {
 			t.Fatalf("the copy of %s lacks %q", name, edits[i])
 		}
 	}
-	return verify.FromText("copy.murphi", strings.NewReplacer(edits...).Replace(text))
+	return plan.FromText("copy.murphi", strings.NewReplacer(edits...).Replace(text))
 }
 
 // planWith plans a check with flags that are written as "faults=pause nodes=3".
-func planWith(target *verify.Target, flags string) *verify.Plan {
+func planWith(target *plan.Target, flags string) *plan.Plan {
 	req := request.Request{Params: map[string]string{}}
 	for word := range strings.FieldsSeq(flags) {
 		flag, value, _ := strings.Cut(word, "=")
@@ -51,7 +53,7 @@ func planWith(target *verify.Target, flags string) *verify.Plan {
 			req.Params[flag] = value
 		}
 	}
-	return must(target.Plan(req))
+	return must(verdict.Plan(target, req))
 }
 
 // A copy's expiry is as late as the product's, with its lag, and the rest of the takeover is searched.
@@ -66,7 +68,7 @@ func TestCopyHasTheTakeoverOfItsOriginal(t *testing.T) {
 		{"consul", "40s", nil, checker.Unsafe}, // its lease and lock-delay add up to less
 		{"sqs", "40s", []string{"delay [VISIBILITY_TIMEOUT, inf)", "delay [3*VISIBILITY_TIMEOUT, inf)"}, checker.Unsafe},
 	} {
-		r := must(planWith(editedCopy(t, c.name, c.edits...), "max-failover="+c.limit).Check(t.Context()))
+		r := must(verdict.Check(t.Context(), planWith(editedCopy(t, c.name, c.edits...), "max-failover="+c.limit)))
 		if r.Result.Verdict != c.want {
 			t.Errorf("%+v: got %v", c, r.Result.Verdict)
 		}
@@ -77,7 +79,7 @@ func TestCopyHasTheTakeoverOfItsOriginal(t *testing.T) {
 func TestCopyWithAJobTimeHasNoMistake(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	for _, name := range []string{"chubby-lock-delay-hold", "etcd-go"} {
-		r := must(planWith(editedCopy(t, name), "pause=1s job-time=3s").Check(t.Context()))
+		r := must(verdict.Check(t.Context(), planWith(editedCopy(t, name), "pause=1s job-time=3s")))
 		if r.Result.Verdict != checker.Safe {
 			t.Errorf("%s: %v: %s", name, r.Result.Verdict, report.GapText(r.Result.Gaps))
 		}
@@ -87,39 +89,39 @@ func TestCopyWithAJobTimeHasNoMistake(t *testing.T) {
 // A keep-alive of etcd tests whether a message is delayed, which a loss does not cause.
 func TestCopyWithLostMessagesHasNoMistake(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	r := must(planWith(editedCopy(t, "etcd-go"), "guard=reject-lower pause=1s faults=loss=1").Check(t.Context()))
+	r := must(verdict.Check(t.Context(), planWith(editedCopy(t, "etcd-go"), "guard=reject-lower pause=1s faults=loss=1")))
 	if r.Result.Verdict != checker.Safe {
 		t.Errorf("%v: %s", r.Result.Verdict, report.GapText(r.Result.Gaps))
 	}
 }
 
 // adviceOf returns the verdict, caveats and repairs of a check, without the model's name.
-func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any {
+func adviceOf(t *testing.T, target *plan.Target, flags string) map[string]any {
 	t.Helper()
 	p := planWith(target, flags)
-	r := must(p.Check(t.Context()))
-	advice := map[string]any{"verdict": r.Result.Verdict, "caveats": r.CaveatList, "qualifier": r.Qualifier}
-	advice["two holders"] = slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool {
+	r := must(verdict.Check(t.Context(), p))
+	a := map[string]any{"verdict": r.Result.Verdict, "caveats": r.CaveatList, "qualifier": r.Qualifier}
+	a["two holders"] = slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool {
 		return c.Name == words.TwoBelievers && c.Reached && r.Violation() == nil
 	})
 	if r.Violation() == nil {
-		return advice
+		return a
 	}
 
-	if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+	if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil {
 		t.Fatal(err)
 	}
 	for _, remedy := range r.Remedies {
-		advice[remedy.Flags] = []any{remedy.Title, remedy.Verdict, remedy.NotFor}
+		a[remedy.Flags] = []any{remedy.Title, remedy.Verdict, remedy.NotFor}
 	}
 	e := r.Exposure
-	advice["replacement"] = e.Replacement
-	advice["without a fix"] = []any{e.NoToken, e.SameJob, e.FencingFails}
+	a["replacement"] = e.Replacement
+	a["without a fix"] = []any{e.NoToken, e.SameJob, e.FencingFails}
 	if fix := e.Fix; fix != nil {
-		advice["fix"] = []string{fix.Flags, fix.After, fix.Title, fix.Token, fix.Leaves}
-		advice["size"] = e.Size
+		a["fix"] = []string{fix.Flags, fix.After, fix.Title, fix.Token, fix.Leaves}
+		a["size"] = e.Size
 	}
-	return advice
+	return a
 }
 
 func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
@@ -143,7 +145,7 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 	for _, check := range effort.LargeRows(t, checks, append(more, checks...)) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
-			want := adviceOf(t, must(verify.Library(name)), flags)
+			want := adviceOf(t, must(plan.Library(name)), flags)
 			got := adviceOf(t, editedCopy(t, name), flags)
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("(-library, +copy):\n%s", diff)
@@ -162,9 +164,9 @@ func TestTextbookCopyGetsTheFixAndCaveatsOfItsOriginal(t *testing.T) {
 	for _, check := range effort.SampleInputs(t, 4, checks) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
-			original := must(verify.Library(name))
+			original := must(plan.Library(name))
 			want := adviceOf(t, original, flags)
-			got := adviceOf(t, verify.FromText("copy.murphi", must(ModelOf(name)).Text), flags)
+			got := adviceOf(t, plan.FromText("copy.murphi", must(ModelOf(name)).Text), flags)
 			for _, key := range []string{"verdict", "two holders", "fix", "replacement"} {
 				if diff := cmp.Diff(want[key], got[key]); diff != "" {
 					t.Errorf("%s (-library, +copy):\n%s", key, diff)
@@ -186,10 +188,10 @@ func TestTextbookCopyGetsTheFixAndCaveatsOfItsOriginal(t *testing.T) {
 
 // An edit can add a timer or a replica, so nothing that vouches for the original vouches for a copy.
 func TestCopyInheritsNoArgumentForSafety(t *testing.T) {
-	if got := planWith(must(verify.Library("ttl-fencing")), "").Coverage(nil); got != report.AllDurations {
+	if got := planWith(must(plan.Library("ttl-fencing")), "").Coverage(nil); got != report.AllDurations {
 		t.Errorf("the original has the coverage %v", got)
 	}
-	namesake := verify.FromText("ttl.murphi", must(ModelOf("ttl-fencing")).Text)
+	namesake := plan.FromText("ttl.murphi", must(ModelOf("ttl-fencing")).Text)
 	if got := planWith(namesake, "").Coverage(nil); got != report.AnyLease {
 		t.Errorf("a copy with the name of the spec has the coverage %v", got)
 	}
@@ -202,7 +204,7 @@ func TestCopyInheritsNoArgumentForSafety(t *testing.T) {
 
 func TestEditedDurationIsNoLongerAssumed(t *testing.T) {
 	edited := editedCopy(t, "ttl", "duration TTL 30s", "duration TTL 12s")
-	caveats := strings.Join(must(planWith(edited, "pause=1s").Check(t.Context())).Caveats, "\n")
+	caveats := strings.Join(must(verdict.Check(t.Context(), planWith(edited, "pause=1s"))).Caveats, "\n")
 	if strings.Contains(caveats, "--ttl") || !strings.Contains(caveats, "--work 0s") {
 		t.Errorf("the caveats are:\n%s", caveats)
 	}

@@ -12,9 +12,11 @@ import (
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/compare/worktree"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
@@ -23,7 +25,7 @@ import (
 type Gate struct {
 	File     string // of the suite
 	Protocol string // as the user named it
-	Target   *verify.Target
+	Target   *plan.Target
 	Request  request.Request
 	FailOn   []report.CaveatKind
 
@@ -38,11 +40,11 @@ type Gate struct {
 // says that the user gave --timing. Call it before the other methods.
 func (g *Gate) Prepare(timingGiven bool) (err error) {
 	// A selector that is a line number would select something else after an edit.
-	g.Request.ConfigFiles, err = g.Target.WithoutLines(g.Request)
+	g.Request.ConfigFiles, err = verify.WithoutLines(g.Target, g.Request)
 	if err != nil {
 		return err
 	}
-	g.Jobs, err = g.Target.Jobs(g.Request)
+	g.Jobs, err = verify.Jobs(g.Target, g.Request)
 	if err != nil {
 		return err
 	}
@@ -60,7 +62,7 @@ func (g *Gate) Prepare(timingGiven bool) (err error) {
 
 // complete makes sure that the gate checks something, and that the durations in one job's files count in it.
 func (g *Gate) complete(files []request.ConfigFile, timingGiven bool) error {
-	resolved, err := g.Target.Resolve(g.requestFor(files))
+	resolved, err := verdict.Resolve(g.Target, g.requestFor(files))
 	if err != nil {
 		return err
 	}
@@ -92,7 +94,7 @@ func (g *Gate) complete(files []request.ConfigFile, timingGiven bool) error {
 		req.Faults = "none"
 	}
 
-	_, err = g.Target.Plan(g.requestFor(files))
+	_, err = verdict.Plan(g.Target, g.requestFor(files))
 	if errors.As(err, new(*report.SourceError)) {
 		return nil // the gate is valid, and will fail on the deployed value that the product rejects
 	}

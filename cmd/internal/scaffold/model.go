@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
@@ -63,7 +63,7 @@ func ModelOf(name string) (Model, error) {
 		}
 		return Model{Text: text, Command: "check"}, nil
 	}
-	t, err := verify.Library(name)
+	t, err := plan.Library(name)
 	if err != nil {
 		return Model{}, ErrUnknownModel
 	}

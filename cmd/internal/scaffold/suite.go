@@ -8,18 +8,21 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
 // Suite returns a commented suite that expects today's verdicts of a library lock. file is the
 // name under which it will be saved.
-func Suite(ctx context.Context, t *verify.Target, file string) (string, error) {
+func Suite(ctx context.Context, t *plan.Target, file string) (string, error) {
 	s, err := firstSuiteOf(t, file)
 	if err != nil {
 		return "", err
@@ -69,7 +72,7 @@ const mostFirst = 300_000
 
 // firstSuiteOf chooses the checks of a protocol. That in real time, the last one,
 // has no verdict yet.
-func firstSuiteOf(t *verify.Target, file string) (*firstSuite, error) {
+func firstSuiteOf(t *plan.Target, file string) (*firstSuite, error) {
 	all, err := specs.Expected()
 	if err != nil {
 		return nil, err
@@ -82,11 +85,11 @@ func firstSuiteOf(t *verify.Target, file string) (*firstSuite, error) {
 		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, notLiteral != nil || v.Sign() == 0})
 	}
 	kinds := model.FaultKinds()
-	p, err := t.Plan(request.Request{})
+	p, err := verdict.Plan(t, request.Request{})
 	if err != nil {
 		return nil, err
 	}
-	r := p.Report()
+	r := describe.Request(p)
 	s.title, s.clients = r.Model.Title, p.Settings.Params["clients"]
 	s.checks = []firstCheck{{says: "The default faults.", name: "default faults", faults: faultList(p.Settings.Faults), verdict: t.Entry.Verdict}}
 	// A product has no rows: its parameters may change those of its protocol.
@@ -168,7 +171,7 @@ func (s *firstSuite) String() string {
 		c.expect(&b)
 	}
 	if s.untimed {
-		fmt.Fprintf(&b, "\n# The timed check (timing: bounded) is omitted: it needs more than %d states.\n", firstStates)
+		fmt.Fprintf(&b, "\n# The timed check (timing: bounded) is omitted: it needs more than %d states.\n", budget.FirstSuite.Zones)
 	}
 	return b.String()
 }
@@ -218,17 +221,14 @@ func (c *firstCheck) expect(b *strings.Builder) {
 	}
 }
 
-// firstStates limits the timed search, so that init stays quick.
-const firstStates = 100_000
-
 // decideTimed runs the timed check, whose verdict the catalogue does not list.
 // If that takes too long, the suite omits the check and says so.
-func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
+func (s *firstSuite) decideTimed(ctx context.Context, t *plan.Target) error {
 	i := slices.IndexFunc(s.checks, func(c firstCheck) bool { return c.bounded })
 	if i < 0 {
 		return nil
 	}
-	p, err := t.Plan(s.requestOf(s.checks[i]))
+	p, err := verdict.Plan(t, s.requestOf(s.checks[i]))
 	if err != nil {
 		return err
 	}
@@ -236,7 +236,7 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 	s.durations = slices.DeleteFunc(s.durations, func(d firstDuration) bool { return slices.Contains(unused, d.flag) })
 	p.Request.First = true
 	p.Request.Trusts = request.TrustRequest // [firstSuite.stateDefaults] follows
-	r, err := p.Check(ctx)
+	r, err := verdict.Check(ctx, p)
 	switch {
 	case err != nil:
 		return err
@@ -252,7 +252,7 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 
 // requestOf returns the request of one of the suite's checks, before any default is stated.
 func (s *firstSuite) requestOf(c firstCheck) request.Request {
-	req := request.Request{Faults: c.faults, Timed: c.bounded, Params: map[string]string{}, Limits: request.Limits{MaxStates: firstStates}}
+	req := request.Request{Faults: c.faults, Timed: c.bounded, Params: map[string]string{}, Limits: request.Limits{MaxStates: budget.FirstSuite.Zones}}
 	for _, d := range s.durations {
 		if c.bounded && !d.derived {
 			req.Params[d.flag] = d.value
@@ -264,16 +264,16 @@ func (s *firstSuite) requestOf(c firstCheck) request.Request {
 
 // stateDefaults makes each SAFE check state the defaults on which its verdict rests. It also exempts the
 // check from the kinds of caveat that it has today, such as a fault of which the model leaves out a part.
-func (s *firstSuite) stateDefaults(ctx context.Context, t *verify.Target) error {
+func (s *firstSuite) stateDefaults(ctx context.Context, t *plan.Target) error {
 	for i, c := range s.checks {
 		if c.verdict != checker.Safe.String() {
 			continue
 		}
-		p, err := t.Plan(s.requestOf(c))
+		p, err := verdict.Plan(t, s.requestOf(c))
 		if err != nil {
 			return err
 		}
-		r, err := p.Check(ctx)
+		r, err := verdict.Check(ctx, p)
 		if err != nil {
 			return err
 		} else if ctx.Err() != nil {
@@ -284,7 +284,7 @@ func (s *firstSuite) stateDefaults(ctx context.Context, t *verify.Target) error 
 			continue
 		}
 		if r.Result.Verdict == checker.Incomplete {
-			s.checks[i].stated = p.Assumptions(ctx)
+			s.checks[i].stated = verdict.Assumptions(ctx, p)
 		}
 		kinds := slices.DeleteFunc(slices.Clone(firstFailOn), func(kind string) bool { return len(r.CaveatList.Of(report.CaveatKind(kind))) > 0 })
 		if len(kinds) < len(firstFailOn) {

@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -16,7 +16,7 @@ func TestInitWritesValidSuites(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	seen := map[string]bool{}
 	for _, name := range specs.KnownNames() {
-		target, err := verify.Library(name)
+		target, err := plan.Library(name)
 		if err != nil {
 			t.Fatal(err)
 		}

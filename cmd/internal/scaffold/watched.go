@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -19,12 +19,12 @@ lockcheck init --model mine.murphi`
 func Watched(protocols []string, configs []request.ConfigFile) string {
 	var files []string
 	for _, name := range protocols {
-		if _, err := verify.Library(name); err != nil {
+		if _, err := plan.Library(name); err != nil {
 			files = append(files, phrase.Quote(name))
 		}
 	}
 	for _, config := range configs {
-		if name := phrase.Quote(verify.SplitConfig(config).Name); !slices.Contains(files, name) {
+		if name := phrase.Quote(plan.SplitConfig(config).Name); !slices.Contains(files, name) {
 			files = append(files, name)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/engine"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model"
 	"lockcheck/model/murphi/syntax"
@@ -14,7 +14,7 @@ import (
 )
 
 // byBeliefs labels a state by who holds the lock and who believes so.
-func byBeliefs(p *verify.Plan, program *vm.Program) (labeller, error) {
+func byBeliefs(p *plan.Plan, program *vm.Program) (labeller, error) {
 	var client *syntax.Type
 	known := map[string]bool{}
 	for _, f := range p.Model.Funcs {

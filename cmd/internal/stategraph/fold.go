@@ -11,8 +11,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
 )
@@ -23,7 +23,7 @@ type label struct{ lines, alarming []string }
 // labeller returns the label of state i.
 type labeller func(s *engine.Space, i int) label
 
-var criteria = map[string]func(*verify.Plan, *vm.Program) (labeller, error){
+var criteria = map[string]func(*plan.Plan, *vm.Program) (labeller, error){
 	"phases": byPhases, "beliefs": byBeliefs,
 }
 
@@ -32,7 +32,7 @@ var ErrInterrupted = errors.New("interrupted; nothing was drawn")
 
 // Foldable is a state space that is small enough to be folded.
 type Foldable struct {
-	plan    *verify.Plan
+	plan    *plan.Plan
 	space   *engine.Space
 	by      string
 	labelOf labeller
@@ -40,7 +40,7 @@ type Foldable struct {
 
 // Explore visits the states that are to be grouped by "phases" or "beliefs". It stops with an
 // error as soon as there are too many, so call it before an unlimited check.
-func Explore(ctx context.Context, p *verify.Plan, by string) (*Foldable, error) {
+func Explore(ctx context.Context, p *plan.Plan, by string) (*Foldable, error) {
 	s, err := explore(ctx, p, math.MaxInt)
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (x *Foldable) Fold(ctx context.Context, q *checker.PropertyResult) (*report
 	return f, nil
 }
 
-func explore(ctx context.Context, p *verify.Plan, depth int) (*engine.Space, error) {
+func explore(ctx context.Context, p *plan.Plan, depth int) (*engine.Space, error) {
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}

@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 )
 
 // Search returns the levels of the search down to the violation q, or all if q is nil.
 // With dots, each level that is narrow enough lists its states.
-func Search(ctx context.Context, p *verify.Plan, q *checker.PropertyResult, dots bool) (*report.SearchTree, error) {
+func Search(ctx context.Context, p *plan.Plan, q *checker.PropertyResult, dots bool) (*report.SearchTree, error) {
 	depth := math.MaxInt
 	if q != nil {
 		depth = len(q.Trace.Steps)

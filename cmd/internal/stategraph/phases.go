@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/engine"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
@@ -106,7 +106,7 @@ func phasesOf(leaves []leaf, client *syntax.Type) []int {
 }
 
 // byPhases labels a state by the phase of each client.
-func byPhases(p *verify.Plan, program *vm.Program) (labeller, error) {
+func byPhases(p *plan.Plan, program *vm.Program) (labeller, error) {
 	leaves, client := leavesOf(p.Model), clientType(p.Model)
 	chosen := phasesOf(leaves, client)
 	if client == nil || len(chosen) == 0 {

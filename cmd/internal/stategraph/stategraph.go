@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/murphi"
 )
@@ -24,7 +24,7 @@ const (
 )
 
 // Whole returns the graph of all states of the check r, or nil if it is too large to lay out.
-func Whole(p *verify.Plan, r *report.Report) *report.StateGraph {
+func Whole(p *plan.Plan, r *report.Report) *report.StateGraph {
 	if limit := r.Result.Limit; p.Request.MaxStates > 0 && limit != nil && limit.Kind == checker.LimitStates {
 		return nil
 	}
@@ -46,7 +46,7 @@ func Whole(p *verify.Plan, r *report.Report) *report.StateGraph {
 }
 
 // shrink suggests flags that make the graph smaller.
-func shrink(p *verify.Plan) string {
+func shrink(p *plan.Plan) string {
 	ways := []string{"--what states draws a search of any size"}
 	if len(p.Settings.Faults) > 0 {
 		ways = append(ways, "--faults none, or few kinds: --faults "+p.Settings.Faults[0].Kind)

@@ -9,9 +9,10 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
 )
@@ -21,11 +22,11 @@ import (
 func TestFold(t *testing.T) {
 	for name, faults := range map[string]string{"lease": "default", "ttl": "none"} {
 		for _, symmetric := range []bool{true, false} {
-			target, err := verify.Library(name)
+			target, err := plan.Library(name)
 			if err != nil {
 				t.Fatal(err)
 			}
-			p, err := target.Plan(request.Request{Faults: faults, NoSymmetry: !symmetric, Params: map[string]string{"guard": "none"}})
+			p, err := verdict.Plan(target, request.Request{Faults: faults, NoSymmetry: !symmetric, Params: map[string]string{"guard": "none"}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -34,8 +35,8 @@ func TestFold(t *testing.T) {
 	}
 }
 
-func checkFolds(t *testing.T, p *verify.Plan) {
-	r, err := p.Check(t.Context())
+func checkFolds(t *testing.T, p *plan.Plan) {
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,17 +73,17 @@ func checkFolds(t *testing.T, p *verify.Plan) {
 	}
 }
 
-func checked(t *testing.T, name string, req request.Request) (*verify.Plan, *report.Report) {
+func checked(t *testing.T, name string, req request.Request) (*plan.Plan, *report.Report) {
 	t.Helper()
-	target, err := verify.Library(name)
+	target, err := plan.Library(name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Plan(req)
+	p, err := verdict.Plan(target, req)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := p.Search(t.Context())
+	r, err := verdict.Search(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -159,7 +160,7 @@ func phasesOfTwo(s model.State, symmetric bool) []string {
 	return []string{"1 client: " + min(a, b), "1 client: " + max(a, b)}
 }
 
-func fold(t *testing.T, p *verify.Plan, by string, q *checker.PropertyResult) (*report.Fold, error) {
+func fold(t *testing.T, p *plan.Plan, by string, q *checker.PropertyResult) (*report.Fold, error) {
 	states, err := Explore(t.Context(), p, by)
 	if err != nil {
 		return nil, err

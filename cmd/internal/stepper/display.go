@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model"
 	"lockcheck/out"
@@ -156,7 +157,7 @@ func (s *session) showTrace() {
 	if s.walk.Len() == 0 {
 		s.printf("No step was taken yet.\n")
 	} else if s.err == nil {
-		s.err = out.Lanes(s.Out, s.plan.Report(), s.walk.Run().Trace(), out.TextOptions{Colour: s.Colour})
+		s.err = out.Lanes(s.Out, describe.Request(s.plan), s.walk.Run().Trace(), out.TextOptions{Colour: s.Colour})
 	}
 }
 

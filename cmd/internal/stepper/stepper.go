@@ -10,7 +10,7 @@ import (
 	"io"
 	"strings"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/textfile"
 )
@@ -28,7 +28,7 @@ type Options struct {
 
 type session struct {
 	Options
-	plan *verify.Plan
+	plan *plan.Plan
 	walk *replay.Walk
 
 	redo     []replay.Step      // undone steps, the next one last
@@ -40,7 +40,7 @@ type session struct {
 
 // Run executes commands until the input ends or the user quits. An invalid
 // command is reported on opt.Out and does not end the session.
-func Run(plan *verify.Plan, opt Options) error {
+func Run(plan *plan.Plan, opt Options) error {
 	walk, err := replay.NewWalk(plan, opt.Start)
 	if err != nil {
 		return err

@@ -4,18 +4,19 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 )
 
 func transcript(t *testing.T, commands string) string {
 	t.Helper()
-	target, err := verify.Library("lease")
+	target, err := plan.Library("lease")
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan, err := target.Plan(request.Request{})
+	plan, err := verdict.Plan(target, request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

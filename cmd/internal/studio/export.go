@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio/wasmbuild"
 )
 
@@ -63,7 +63,7 @@ func writeSite(dir string, files map[string][]byte) error {
 	if err := os.CopyFS(dir, page); err != nil {
 		return err
 	}
-	info, err := json.Marshal(about{Tool: verify.Tool, WASM: wasmName})
+	info, err := json.Marshal(about{Tool: plan.Tool, WASM: wasmName})
 	if err != nil {
 		return err
 	}

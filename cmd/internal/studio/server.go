@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/cmd/internal/studio/engine"
 )
 
@@ -130,7 +130,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	switch path {
 	case "studio.json":
-		a := about{Tool: verify.Tool, Server: true}
+		a := about{Tool: plan.Tool, Server: true}
 		if HasWASM() {
 			a.WASM = wasmName
 		}

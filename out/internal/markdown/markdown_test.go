@@ -5,8 +5,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/out/internal/markdown"
 )
@@ -14,13 +16,13 @@ import (
 // unsafe returns a check that should be SAFE, but loses data.
 func unsafe(t *testing.T, name string) report.Compared {
 	t.Helper()
-	p, err := verify.FromText("m", `var n: 0..2; startstate begin n := 0; end;
-rule "write" true ==> begin n := (n + 1) % 3; end; invariant "no-stale-write" n < 2; invariant "other" n < 1;`).Plan(request.Request{})
+	p, err := verdict.Plan(plan.FromText("m", `var n: 0..2; startstate begin n := 0; end;
+rule "write" true ==> begin n := (n + 1) % 3; end; invariant "no-stale-write" n < 2; invariant "other" n < 1;`), request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	k := report.Compared{Name: name, Command: "m", Wanted: report.Wanted{Verdict: "safe"}}
-	if k.Report, err = p.Check(t.Context()); err != nil {
+	if k.Report, err = verdict.Check(t.Context(), p); err != nil {
 		t.Fatal(err)
 	}
 	k.Judge()

@@ -8,9 +8,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/out/internal/scene"
 	"lockcheck/specs"
@@ -30,9 +32,9 @@ var ownNames = strings.NewReplacer(`"Heartbeat"`, `"Touch"`, "HEARTBEAT", "BEAT"
 func check(t *testing.T, command string) *report.Report {
 	t.Helper()
 	words := strings.Fields(command)
-	target, err := verify.Library(words[0])
+	target, err := plan.Library(words[0])
 	if text, own := map[string]string{"heartbeat": specs.HeartbeatStarter, "long-job": longJob, "own-names": ownNames}[words[0]]; own {
-		target, err = verify.FromText("mine.murphi", text), nil
+		target, err = plan.FromText("mine.murphi", text), nil
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -54,12 +56,12 @@ func check(t *testing.T, command string) *report.Report {
 			req.Params[flag] = value
 		}
 	}
-	p, err := target.Plan(req)
+	p, err := verdict.Plan(target, req)
 	if err != nil {
 		return nil
 	}
 	p.Request.MaxStates, p.Request.Quick = 100_000, true
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -288,19 +290,19 @@ func TestOwnTimeoutDoesNotEndAPause(t *testing.T) {
 }
 
 func TestJumpThatEndsNoLeaseHasABar(t *testing.T) {
-	target, err := verify.Library("redlock")
+	target, err := plan.Library("redlock")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Plan(request.Request{ClockJump: "2s", Params: map[string]string{"ttl": "8s", "job-time": "3s", "nodes": "3"}})
+	p, err := verdict.Plan(target, request.Request{ClockJump: "2s", Params: map[string]string{"ttl": "8s", "job-time": "3s", "nodes": "3"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	example, err := p.Example(t.Context(), r)
+	example, err := advice.Example(t.Context(), p, r)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,8 +9,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 )
 
@@ -63,13 +64,13 @@ func (r coreRow) request() request.Request {
 	return req
 }
 
-func (r coreRow) search(t *testing.T, target *verify.Target) (outcome, error) {
-	p, err := target.Plan(r.request())
+func (r coreRow) search(t *testing.T, target *plan.Target) (outcome, error) {
+	p, err := verdict.Plan(target, r.request())
 	if err != nil {
 		return outcome{}, err
 	}
 	p.Request.Trusts = request.TrustRequest
-	report, err := p.Search(t.Context())
+	report, err := verdict.Search(t.Context(), p)
 	if err != nil {
 		return outcome{}, err
 	}
@@ -97,9 +98,9 @@ func outcomeOf(res *checker.Result) outcome {
 	return o
 }
 
-func libraryTarget(t *testing.T, name string) *verify.Target {
+func libraryTarget(t *testing.T, name string) *plan.Target {
 	t.Helper()
-	target, err := verify.Library(name)
+	target, err := plan.Library(name)
 	if err != nil {
 		t.Fatal(err)
 	}

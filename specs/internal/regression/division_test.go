@@ -9,8 +9,9 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -56,7 +57,7 @@ func TestJobTimeCoversEveryDivision(t *testing.T) {
 		t.Run(job.args, func(t *testing.T) {
 			t.Parallel()
 			name := coreRow{args: job.args}.lock()
-			lock := &verify.Target{Name: name, Fsys: specs.Files(), File: name + ".murphi"} // no entry of chubby omits renewals
+			lock := &plan.Target{Name: name, Fsys: specs.Files(), File: name + ".murphi"} // no entry of chubby omits renewals
 
 			var limits []int
 			for _, first := range effort.FewerRows(t, []int{0, jobSeconds}, []int{0, 1, jobSeconds}) {
@@ -73,18 +74,18 @@ func TestJobTimeCoversEveryDivision(t *testing.T) {
 }
 
 // unsafePause returns the shortest pause, in whole seconds, that violates the job's property.
-func (j twoStepJob) unsafePause(t *testing.T, lock *verify.Target, flags string) int {
+func (j twoStepJob) unsafePause(t *testing.T, lock *plan.Target, flags string) int {
 	const longest = 2*leaseSeconds + 1
 	pause := sort.Search(longest, func(seconds int) bool {
 		args := fmt.Sprintf("%s %s --timing bounded --ttl %ds --max-pause %ds", j.args, flags, leaseSeconds, seconds)
 		req := coreRow{args: args}.request()
 		req.First, req.MaxStates = true, 0
-		plan, err := lock.Plan(req)
+		plan, err := verdict.Plan(lock, req)
 		if err != nil {
 			t.Fatal(err)
 		}
 		plan.Request.Trusts = request.TrustRequest
-		r, err := plan.Search(t.Context())
+		r, err := verdict.Search(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +99,7 @@ func (j twoStepJob) unsafePause(t *testing.T, lock *verify.Target, flags string)
 
 // withStepTimes returns a copy of a lock in which the named rules take up to these seconds, instead
 // of the work time.
-func withStepTimes(t *testing.T, lock *verify.Target, seconds map[string]int) *verify.Target {
+func withStepTimes(t *testing.T, lock *plan.Target, seconds map[string]int) *plan.Target {
 	files, edited := fstest.MapFS{}, map[string]bool{}
 	for _, source := range lock.Peek().Sources {
 		text := source.Text
@@ -115,7 +116,7 @@ func withStepTimes(t *testing.T, lock *verify.Target, seconds map[string]int) *v
 			t.Fatalf("the work time bounds no rule %s", rule)
 		}
 	}
-	return &verify.Target{Name: lock.Name, Fsys: files, File: lock.File}
+	return &plan.Target{Name: lock.Name, Fsys: files, File: lock.File}
 }
 
 const modelWithTwoSteps = `
@@ -145,12 +146,12 @@ func TestEqualSharesAreStated(t *testing.T) {
 		{modelWithTwoSteps + ruleThatEndsTheJob, "10s", false},
 		{modelWithTwoSteps + strings.Replace(ruleThatEndsTheJob, "[0, JOB_TIME]", "[JOB_TIME, inf)", 1), "5s", true},
 	} {
-		plan, err := verify.FromText("mine.murphi", c.model).Plan(request.Request{Timed: true, Params: map[string]string{"job-time": "10s"}})
+		plan, err := verdict.Plan(plan.FromText("mine.murphi", c.model), request.Request{Timed: true, Params: map[string]string{"job-time": "10s"}})
 		if err != nil {
 			t.Fatal(err)
 		}
 		plan.Request.Trusts = request.TrustRequest
-		r, err := plan.Check(t.Context())
+		r, err := verdict.Check(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}

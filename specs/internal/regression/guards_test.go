@@ -6,8 +6,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 )
 
@@ -77,9 +78,9 @@ func TestEveryGuardWithEveryJob(t *testing.T) {
 }
 
 // outcomeOfPause checks the default properties under one pause.
-func outcomeOfPause(t *testing.T, target *verify.Target, params map[string]string) string {
+func outcomeOfPause(t *testing.T, target *plan.Target, params map[string]string) string {
 	t.Helper()
-	plan, err := target.Plan(request.Request{Params: params, Faults: "pause=1", Limits: request.Limits{Workers: 1}})
+	plan, err := verdict.Plan(target, request.Request{Params: params, Faults: "pause=1", Limits: request.Limits{Workers: 1}})
 	if err != nil && strings.Contains(err.Error(), "use --workload rmw") {
 		return isRefused
 	}
@@ -88,7 +89,7 @@ func outcomeOfPause(t *testing.T, target *verify.Target, params map[string]strin
 	}
 
 	plan.Request.Trusts = request.TrustRequest
-	r, err := plan.Search(t.Context())
+	r, err := verdict.Search(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

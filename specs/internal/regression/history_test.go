@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 )
 
@@ -37,8 +38,8 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		{"its id stops nothing without a guard", noListing + "--clients 3 --faults crash=1 --token snowflake --ticks short", "unsafe"},
 		{"it has no token", "ttl --acquire-error succeeds --guard reject-lower --faults loss=1 --property no-stale-write", "unsafe"},
 	}
-	verdict := func(r row) string { return r.want }
-	for _, c := range effort.SampleRows(t, 4, rows, verdict) {
+	v := func(r row) string { return r.want }
+	for _, c := range effort.SampleRows(t, 4, rows, v) {
 		t.Run(c.name, func(t *testing.T) {
 			row := coreRow{args: c.args}
 			req := row.request()
@@ -48,7 +49,7 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 				t.Fatal(err)
 			}
 			plan.Request.Trusts = request.TrustRequest
-			r, err := plan.Search(t.Context())
+			r, err := verdict.Search(t.Context(), plan)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -5,8 +5,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 )
 
@@ -48,16 +49,16 @@ func TestIndependentModelsAgree(t *testing.T) {
 
 func decisionsOf(t *testing.T, name string, req request.Request) map[string]checker.Decision {
 	t.Helper()
-	target, err := verify.Open(name)
+	target, err := plan.Open(name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan, err := target.Plan(req)
+	plan, err := verdict.Plan(target, req)
 	if err != nil {
 		t.Fatal(err)
 	}
 	plan.Request.Trusts = request.TrustRequest
-	report, err := plan.Check(t.Context())
+	report, err := verdict.Check(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -42,7 +42,7 @@ func offset(text string, p syntax.Pos) int {
 }
 
 // apply returns the mutated model, or nil if the model does not include the mutant's file.
-func (m mutant) apply(original *verify.Target) *verify.Target {
+func (m mutant) apply(original *plan.Target) *plan.Target {
 	files := fstest.MapFS{}
 	for _, s := range original.Peek().Sources {
 		text := s.Text
@@ -54,7 +54,7 @@ func (m mutant) apply(original *verify.Target) *verify.Target {
 	if files[m.Start.File] == nil {
 		return nil
 	}
-	return &verify.Target{Name: original.Name, Fsys: files, File: original.File, Entry: original.Entry}
+	return &plan.Target{Name: original.Name, Fsys: files, File: original.File, Entry: original.Entry}
 }
 
 // A mutator collects the mutants of one file.
@@ -185,7 +185,7 @@ func standardRows(t *testing.T) []coreRow {
 
 // killer returns the arguments of the first row whose outcome the mutant changes, or "".
 func (m mutant) killer(t *testing.T, rows []coreRow) (string, error) {
-	targets := map[string]*verify.Target{}
+	targets := map[string]*plan.Target{}
 	for _, row := range rows {
 		target, ok := targets[row.lock()]
 		if !ok {

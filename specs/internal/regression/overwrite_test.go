@@ -7,9 +7,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -38,7 +39,7 @@ func (l unguardedLock) search(t *testing.T, workload, property string, maxStates
 	}
 
 	plan.Request.Trusts = request.TrustRequest
-	r, err := plan.Search(t.Context())
+	r, err := verdict.Search(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +69,7 @@ func locksWithReadingJobs(t *testing.T) []string {
 	return names
 }
 
-func hasQueue(target *verify.Target) bool { return target.Entry.Family == "queue" }
+func hasQueue(target *plan.Target) bool { return target.Entry.Family == "queue" }
 
 // randomUnguardedLock draws about half of a lock's parameters, and up to two faults.
 func randomUnguardedLock(t *testing.T, r *rand.Rand, name string) unguardedLock {

@@ -5,23 +5,25 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
 // Half of an even number of nodes is no majority: two clients could each have one half.
 func TestRedlockWithAnEvenNumberOfNodesIsSafeWithoutFaults(t *testing.T) {
-	redlock, err := verify.Library("redlock")
+	redlock, err := plan.Library("redlock")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, nodes := range []int{2, 4} {
-		p, err := redlock.Plan(verify.NewRequest(verify.Faults("none"), verify.Param("nodes", strconv.Itoa(nodes))))
+		p, err := verdict.Plan(redlock, verify.NewRequest(verify.Faults("none"), verify.Param("nodes", strconv.Itoa(nodes))))
 		if err != nil {
 			t.Fatal(err)
 		}
 		p.Request.Trusts = request.TrustRequest
-		r, err := p.Check(t.Context())
+		r, err := verdict.Check(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 )
 
 func TestReadmeListsTheRulesThatFireWithoutAFault(t *testing.T) {
@@ -47,11 +48,11 @@ func rulesToRead(t *testing.T) map[string][]string {
 // firedWithoutFaults returns the sorted names of the rules that a lock takes with its default settings.
 func firedWithoutFaults(t *testing.T, lock string) []string {
 	t.Helper()
-	plan, err := libraryTarget(t, lock).Plan(request.Request{Faults: "none"})
+	plan, err := verdict.Plan(libraryTarget(t, lock), request.Request{Faults: "none"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	report, err := plan.Search(t.Context())
+	report, err := verdict.Search(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 )
 
 // The fencing guide's SQL, which is also the recipes', must accept the same reads and writes as the
@@ -48,7 +48,7 @@ func TestGuideSQLIsTheModelsGuard(t *testing.T) {
 }
 
 // withEditedGuard returns a copy of a model, with the replacements made in its storage guard.
-func withEditedGuard(t *testing.T, model *verify.Target, edits map[string]string) *verify.Target {
+func withEditedGuard(t *testing.T, model *plan.Target, edits map[string]string) *plan.Target {
 	files := fstest.MapFS{}
 	for _, source := range model.Peek().Sources {
 		files[source.Name] = &fstest.MapFile{Data: []byte(source.Text)}
@@ -60,5 +60,5 @@ func withEditedGuard(t *testing.T, model *verify.Target, edits map[string]string
 		}
 		guard.Data = []byte(strings.Replace(string(guard.Data), old, replacement, 1))
 	}
-	return &verify.Target{Name: model.Name, Fsys: files, File: model.File, Entry: model.Entry}
+	return &plan.Target{Name: model.Name, Fsys: files, File: model.File, Entry: model.Entry}
 }

@@ -12,8 +12,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -28,7 +29,7 @@ var lastRelease = func() string {
 
 func TestVersionIsNotThatOfAnEarlierRelease(t *testing.T) {
 	for release := range specs.Releases() {
-		if release == verify.Version {
+		if release == plan.Version {
 			t.Errorf("%s is released; raise comingRelease in checker/verify", release)
 		}
 	}
@@ -100,12 +101,12 @@ func (u intendedChanges) unannounced(entry, prefix string, stored, today map[str
 	return problems
 }
 
-func libraryPlan(name string, req request.Request) (*verify.Plan, error) {
-	target, err := verify.Library(name)
+func libraryPlan(name string, req request.Request) (*plan.Plan, error) {
+	target, err := plan.Library(name)
 	if err != nil {
 		return nil, err
 	}
-	return target.Plan(req)
+	return verdict.Plan(target, req)
 }
 
 func defaultsOf(t *testing.T, name string) map[string]string {

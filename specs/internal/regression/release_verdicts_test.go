@@ -11,6 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -40,7 +41,7 @@ func verdicts(t *testing.T, name string, faults []string, timed bool, maxStates 
 		if err != nil {
 			continue
 		}
-		r, err := p.Check(t.Context())
+		r, err := verdict.Check(t.Context(), p)
 		if err != nil {
 			t.Logf("%s --faults %s: %v", name, req.Faults, err)
 			continue

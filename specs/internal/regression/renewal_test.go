@@ -7,7 +7,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/specs"
 )
 
@@ -28,7 +28,7 @@ func TestRedlockRenewalNeedsAMajority(t *testing.T) {
 
 	for quorum, want := range map[string]checker.Verdict{"MAJORITY": checker.Safe, "MAJORITY - 1": checker.Unsafe} {
 		files[part].Data = []byte(strings.ReplaceAll(correct, "MAJORITY", quorum))
-		got, err := row.search(t, verify.FromFS(files, spec))
+		got, err := row.search(t, plan.FromFS(files, spec))
 		if err != nil {
 			t.Fatal(err)
 		}

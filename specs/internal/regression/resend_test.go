@@ -4,8 +4,9 @@ import (
 	"io/fs"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
@@ -33,7 +34,7 @@ end;
 		"applied-in-order": true,  // after a lost response, storage applies the write twice
 		"no-wrong-refusal": false, // after a lost request, it accepts the holder's second attempt
 	} {
-		plan, err := verify.FromText("copy.murphi", string(ttl)+resend).Plan(request.Request{
+		plan, err := verdict.Plan(plan.FromText("copy.murphi", string(ttl)+resend), request.Request{
 			Params:     map[string]string{"workload": "rmw", "guard": "compare-owner"},
 			Faults:     "loss",
 			Properties: []string{property},
@@ -42,7 +43,7 @@ end;
 			t.Fatal(err)
 		}
 		plan.Request.Trusts = request.TrustRequest
-		r, err := plan.Search(t.Context())
+		r, err := verdict.Search(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}

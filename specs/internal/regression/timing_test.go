@@ -10,9 +10,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
@@ -30,7 +31,7 @@ func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
 // randomTrial returns a valid trial, and a fault that it lacks.
 func randomTrial(t *testing.T, r *rand.Rand, lock string) (trial, string) {
-	target, err := verify.Library(lock)
+	target, err := plan.Library(lock)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,10 +60,10 @@ func randomTrial(t *testing.T, r *rand.Rand, lock string) (trial, string) {
 		kinds := slices.Clone(target.Peek().FaultKinds())
 		r.Shuffle(len(kinds), func(i, j int) { kinds[i], kinds[j] = kinds[j], kinds[i] })
 		x.faults = kinds[:1+r.IntN(2)]
-		if p, err := target.Plan(x.request(true)); err == nil {
+		if p, err := verdict.Plan(target, x.request(true)); err == nil {
 			x.property = pick(r, p.Properties[0], pick(r, p.Properties...))
 		}
-		if _, err := target.Plan(x.request(true)); err == nil {
+		if _, err := verdict.Plan(target, x.request(true)); err == nil {
 			return x, kinds[2]
 		}
 	}
@@ -99,7 +100,7 @@ func (x trial) check(t *testing.T, timed bool) *report.Report {
 		t.Fatal(err)
 	}
 	p.Request.Trusts = request.TrustRequest
-	r, err := p.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -181,7 +182,7 @@ func TestWrittenBackTokenNeedsTheValidityCheck(t *testing.T) {
 			t.Fatal(err)
 		}
 		p.Request.Trusts = request.TrustRequest
-		if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != c.want {
+		if r, err := verdict.Check(t.Context(), p); err != nil || r.Result.Verdict != c.want {
 			t.Errorf("%s with --check %s: not %v (error: %v)", c.fault, c.check, c.want, err)
 		}
 	}

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/out"
@@ -28,7 +28,7 @@ const smallerCheck = "allow fewer clients, faults or values, because this page h
 var flagPattern = regexp.MustCompile(`--[a-z][a-z0-9-]*`)
 
 // pageAnswer returns the answer of a report, with advice that a reader of the page can follow.
-func pageAnswer(p *verify.Plan, r *report.Report) out.Answer {
+func pageAnswer(p *plan.Plan, r *report.Report) out.Answer {
 	a := out.AnswerOf(r)
 	prose := []string{a.Clause}
 	jobAdvice := jobTimeAdvice(p)
@@ -60,7 +60,7 @@ const giveJobTime = "Give yours with --" + request.JobTimeFlag + "."
 
 // jobTimeAdvice replaces giveJobTime. The page has a field only for a duration that the spec
 // declares, so other specs take the job's length as their work time.
-func jobTimeAdvice(p *verify.Plan) string {
+func jobTimeAdvice(p *plan.Plan) string {
 	m := p.Target.Peek()
 	flag := roles.Flag(m, "work")
 	for _, duration := range murphi.Durations(m) {
@@ -83,7 +83,7 @@ func jobTimeAdvice(p *verify.Plan) string {
 }
 
 // flagsWithoutControl returns the flags that some texts name, and that the playground cannot set.
-func flagsWithoutControl(p *verify.Plan, texts []string) []string {
+func flagsWithoutControl(p *plan.Plan, texts []string) []string {
 	controls := []string{"--faults", "--timing", "--fencing"}
 	for _, param := range murphi.Params(p.Target.Peek()) {
 		controls = append(controls, "--"+param.Flag)

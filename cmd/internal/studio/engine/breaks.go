@@ -8,9 +8,11 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"
@@ -35,13 +37,13 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 	}
 	result := &Breaks{Breaks: []Break{}}
 	p.Request.Trusts = request.TrustRequest
-	base, err := p.Search(ctx)
+	base, err := verdict.Search(ctx, p)
 	if err != nil || base.Result.Verdict != checker.Safe {
 		return result, err
 	}
-	ctx, cancel := verify.WithTimeout(ctx, e.Timeout)
+	ctx, cancel := plan.WithTimeout(ctx, e.Timeout)
 	defer cancel()
-	if err := p.AddMargin(ctx, base); err != nil {
+	if err := advice.AddMargin(ctx, p, base); err != nil {
 		return nil, err
 	}
 	var held []string
@@ -69,7 +71,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 		}
 		q.Request.MaxStates = min(q.Request.MaxStates, statesPerChange/cost)
 		q.Request.Trusts = request.TrustRequest
-		changed, err := q.Search(ctx)
+		changed, err := verdict.Search(ctx, q)
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +89,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 
 // singleChanges lists the changes to try, the most telling first: crossing the margin,
 // undoing a choice, dropping the time bounds, one more fault, any other value.
-func singleChanges(p *verify.Plan, r *CheckRequest, margin *report.Margin) []Break {
+func singleChanges(p *plan.Plan, r *CheckRequest, margin *report.Margin) []Break {
 	same := Break{Setup: r.Setup, Timing: cmp.Or(r.Timing, "any"), Properties: r.Properties}
 	var changes, others []Break
 	if margin != nil && margin.FirstUnsafe != "" {
@@ -128,7 +130,7 @@ func singleChanges(p *verify.Plan, r *CheckRequest, margin *report.Margin) []Bre
 
 // withParam changes one parameter. If p's protocol fixes it, the result names the
 // spec's general protocol and spells out everything else.
-func (c Break) withParam(p *verify.Plan, flag, value, title string) Break {
+func (c Break) withParam(p *plan.Plan, flag, value, title string) Break {
 	params := map[string]string{}
 	entry := cmp.Or(p.Target.Entry, &specs.Entry{})
 	if _, fixed := entry.Fixed(flag); fixed {

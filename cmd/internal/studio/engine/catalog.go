@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
@@ -21,7 +21,7 @@ var catalog = sync.OnceValues(makeCatalog)
 
 func makeCatalog() (*Catalog, error) {
 	starter, _ := fs.ReadFile(specs.ShortModels(), "starter/starter.murphi") // it is embedded
-	c := &Catalog{Schema: Schema, Tool: verify.Tool, Presets: presets, Lessons: lessons, Starter: string(starter), MaxSource: maxSource}
+	c := &Catalog{Schema: Schema, Tool: plan.Tool, Presets: presets, Lessons: lessons, Starter: string(starter), MaxSource: maxSource}
 	entries, err := specs.Entries()
 	if err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func makeCatalog() (*Catalog, error) {
 	models := map[string]*syntax.Model{} // parsing dominates, so parse each spec once
 	for _, e := range entries {
 		if models[e.Spec] == nil {
-			models[e.Spec] = verify.FromFS(specs.Files(), e.Spec).Peek()
+			models[e.Spec] = plan.FromFS(specs.Files(), e.Spec).Peek()
 			c.addProperties(models[e.Spec].Items)
 			if _, err := fs.Stat(specs.ShortModels(), "textbook/"+e.Spec); err == nil {
 				c.Textbook = append(c.Textbook, "textbook-"+specName(&e))
@@ -83,7 +83,7 @@ func protocolOf(m *syntax.Model, e *specs.Entry) Protocol {
 		}
 		p.Params = append(p.Params, q)
 	}
-	t := &verify.Target{Name: e.Name, Entry: e}
+	t := &plan.Target{Name: e.Name, Entry: e}
 	for _, d := range murphi.Durations(m) {
 		q := Param{Flag: d.Flag, Help: d.Ann.Help, Kind: "time", Group: "Durations", Default: t.Default(d)}
 		if d.Dimension == murphi.Percentage {

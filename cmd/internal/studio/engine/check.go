@@ -8,9 +8,11 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/out"
 )
 
@@ -59,22 +61,22 @@ func showsShortest(r *report.Report, q *checker.PropertyResult) bool {
 }
 
 // report runs a check as the command line does.
-func (e *Engine) report(ctx context.Context, req *CheckRequest, progress func(any)) (*verify.Plan, *report.Report, error) {
+func (e *Engine) report(ctx context.Context, req *CheckRequest, progress func(any)) (*plan.Plan, *report.Report, error) {
 	p, err := e.plan(req)
 	if err != nil {
 		return nil, nil, err
 	}
 	p.Request.Progress = throttled(progress)
-	r, err := p.Check(ctx)
+	r, err := verdict.Check(ctx, p)
 	if err != nil {
 		return nil, nil, err
 	}
 	if req.Explain {
-		err = p.Complete(ctx, r, verify.Details{Repairs: true, FixBesideSafe: req.fixBesideSafe})
+		err = advice.Complete(ctx, p, r, advice.Details{Repairs: true, FixBesideSafe: req.fixBesideSafe})
 	} else {
-		err = p.AddCause(ctx, r) // or the sentence on screen would change when the advice arrives
+		err = advice.AddCause(ctx, p, r) // or the sentence on screen would change when the advice arrives
 	}
-	return p.PlanOf(r), r, err
+	return verdict.PlanOf(p, r), r, err
 }
 
 // caveats lists what a verdict does not cover.
@@ -109,7 +111,7 @@ func (e *Engine) faults(ctx context.Context, r *FaultsRequest, progress func(any
 		return nil, err
 	}
 	p.Request.Progress = throttled(progress)
-	found, err := p.Explain(ctx)
+	found, err := advice.Explain(ctx, p)
 	if err != nil {
 		return nil, err
 	}

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/recipe"
 	"lockcheck/model/murphi"
 	"lockcheck/out/code"
@@ -72,7 +72,7 @@ func withDurations(setup Setup) *CheckRequest {
 
 // withFencing returns parameters for a client that sends its token. Such a client fences its
 // reads, so its sample job and its check command read too.
-func withFencing(params map[string]string, p *verify.Plan) map[string]string {
+func withFencing(params map[string]string, p *plan.Plan) map[string]string {
 	fenced := map[string]string{}
 	maps.Copy(fenced, params)
 	fenced["guard"] = "reject-lower"
@@ -125,7 +125,7 @@ func headingOf(guard string) string {
 }
 
 // fatalFaults names the faults that need another lock, whatever the code does; "" if there are none.
-func fatalFaults(p *verify.Plan) string {
+func fatalFaults(p *plan.Plan) string {
 	entry := p.Target.Entry
 	var fatal []string
 	for _, kind := range entry.Replacement.Faults {

@@ -12,9 +12,11 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/out"
 )
 
@@ -69,7 +71,7 @@ func (e *Engine) export(ctx context.Context, r *ExportRequest) (*File, error) {
 			result = schedule.report
 		}
 	case r.Example:
-		if result.Chosen, err = p.Example(ctx, result); err != nil {
+		if result.Chosen, err = advice.Example(ctx, p, result); err != nil {
 			return nil, err
 		}
 	default:
@@ -108,11 +110,11 @@ func chooseSchedule(result, schedule *report.Report) {
 }
 
 // assumedJob returns the job time that a SAFE rests on, or "". The command line would ask for it.
-func assumedJob(ctx context.Context, p *verify.Plan, r *report.Report) string {
+func assumedJob(ctx context.Context, p *plan.Plan, r *report.Report) string {
 	if r.Result.Verdict != checker.Safe {
 		return ""
 	}
-	return p.Assumptions(ctx)[request.JobTimeFlag]
+	return verdict.Assumptions(ctx, p)[request.JobTimeFlag]
 }
 
 // suite writes a suite that holds the check and expects what it finds.

@@ -7,9 +7,9 @@ import (
 	"maps"
 	"strings"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
 )
 
 // mostValues bounds an axis of a map.
@@ -41,7 +41,7 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 		axes[i] = fmt.Sprintf("%s=%s..%s:%d", a.Flag, a.From, a.To, a.Values)
 	}
 	p.Request.Workers = 1
-	m, err := p.Map(ctx, verify.Grid{X: axes[0], Y: axes[1], OnCell: func(x, y int, answer string) {
+	m, err := advice.Map(ctx, p, advice.Grid{X: axes[0], Y: axes[1], OnCell: func(x, y int, answer string) {
 		progress(MapSpot{X: x, Y: y, Cell: letters[answer]})
 	}})
 	if err != nil {

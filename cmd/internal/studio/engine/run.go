@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/out"
 )
@@ -93,7 +94,7 @@ func told(report *report.Report, v *view, violations []Violation, story string) 
 }
 
 // counterexample describes the trace of a report's most severe violation.
-func counterexample(p *verify.Plan, r *report.Report) (*Run, error) {
+func counterexample(p *plan.Plan, r *report.Report) (*Run, error) {
 	q := r.Paced(r.Violation())
 	run, err := replay.OfTrace(p, q.Trace)
 	if err != nil {
@@ -109,8 +110,8 @@ func counterexample(p *verify.Plan, r *report.Report) (*Run, error) {
 }
 
 // example describes the run that illustrates a SAFE report, as a picture does. It returns nil if there is none.
-func example(ctx context.Context, p *verify.Plan, r *report.Report) (*Run, error) {
-	q, err := p.Example(ctx, r)
+func example(ctx context.Context, p *plan.Plan, r *report.Report) (*Run, error) {
+	q, err := advice.Example(ctx, p, r)
 	if q == nil {
 		return nil, err
 	}

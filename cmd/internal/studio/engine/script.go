@@ -5,8 +5,8 @@ import (
 	"maps"
 	"math/big"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/timed/script"
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
@@ -17,7 +17,7 @@ import (
 // script: the faults are its stop and its jumps, as often as they happen, and the
 // stop is as long as the longest. So an exhaustive check of the same includes the
 // scripted run, and asks: what if a pause is at most that long?
-func forScript(t *verify.Target, params map[string]string, s Script) (all map[string]string, faults string) {
+func forScript(t *plan.Target, params map[string]string, s Script) (all map[string]string, faults string) {
 	all, faults = maps.Clone(params), "none"
 	if all == nil {
 		all = map[string]string{}
@@ -81,7 +81,7 @@ func duration(field, text string) (*big.Rat, error) {
 
 // play plays a script on a model that was configured for it, in real time, and
 // looks at its run.
-func play(p *verify.Plan, s script.Script) (*view, error) {
+func play(p *plan.Plan, s script.Script) (*view, error) {
 	roles.AddConventional(p.Model)
 	run, ends, err := replay.Play(p, s)
 	if err != nil {

@@ -9,8 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -18,7 +19,7 @@ import (
 var update = flag.Bool("update", false, "rewrite testdata; read the diff before committing it")
 
 // stage is a configured spec.
-type stage struct{ plan *verify.Plan }
+type stage struct{ plan *plan.Plan }
 
 // paramsOf reads "guard=none ttl=10s".
 func paramsOf(text string) map[string]string {
@@ -30,9 +31,9 @@ func paramsOf(text string) map[string]string {
 	return all
 }
 
-func load(t testing.TB, spec string) *verify.Target {
+func load(t testing.TB, spec string) *plan.Target {
 	t.Helper()
-	target := verify.FromFS(specs.Files(), spec+".murphi")
+	target := plan.FromFS(specs.Files(), spec+".murphi")
 	if err := target.Err(); err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +42,7 @@ func load(t testing.TB, spec string) *verify.Target {
 
 func set(t testing.TB, spec string, params map[string]string, faults string, bounded bool) *stage {
 	t.Helper()
-	p, err := load(t, spec).Plan(request.Request{Params: params, Faults: faults, Timed: bounded, Limits: request.Limits{First: true, Workers: 1}})
+	p, err := verdict.Plan(load(t, spec), request.Request{Params: params, Faults: faults, Timed: bounded, Limits: request.Limits{First: true, Workers: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}

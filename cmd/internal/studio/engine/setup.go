@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 )
 
@@ -23,10 +24,10 @@ const (
 )
 
 // target resolves a setup. Neither kind of target can read a file of the host.
-func (s *Setup) target() (*verify.Target, error) {
+func (s *Setup) target() (*plan.Target, error) {
 	switch {
 	case s.Source == "":
-		t, err := verify.Library(short(s.Protocol))
+		t, err := plan.Library(short(s.Protocol))
 		if err != nil {
 			return nil, &refusal{"setup.protocol", err}
 		}
@@ -36,7 +37,7 @@ func (s *Setup) target() (*verify.Target, error) {
 	case len(s.Source) > maxSource:
 		return nil, refuse("setup.source", "the spec is larger than %d KiB; check it on the command line", maxSource>>10)
 	}
-	return verify.FromText(sourceName, s.Source), nil
+	return plan.FromText(sourceName, s.Source), nil
 }
 
 // validate checks what package verify does not: sizes, and the spelling of timing.
@@ -59,7 +60,7 @@ func (r *CheckRequest) validate(maxStates int64) error {
 
 // plan applies a request and the engine's limits to the request's target. It adds to the request each
 // feature that stays off although a setting describes it, because a command or a suite would turn it on.
-func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
+func (e *Engine) plan(r *CheckRequest) (*plan.Plan, error) {
 	t, err := r.Setup.target()
 	if err != nil {
 		return nil, err
@@ -70,7 +71,7 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	}
 	req := r.request()
 	req.Untimed = r.Timing == "any"
-	p, err := t.Plan(req)
+	p, err := verdict.Plan(t, req)
 	if err == nil {
 		err = p.RequireExactClients("the studio")
 	}
@@ -87,7 +88,7 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 }
 
 // withFeaturesOff returns a copy of a form's parameters with the choices that its plan has added.
-func withFeaturesOff(params map[string]string, p *verify.Plan) map[string]string {
+func withFeaturesOff(params map[string]string, p *plan.Plan) map[string]string {
 	params = maps.Clone(params)
 	for _, param := range murphi.Params(p.Target.Peek()) {
 		if params != nil && p.Request.Params[param.Flag] == param.Default {
@@ -97,7 +98,7 @@ func withFeaturesOff(params map[string]string, p *verify.Plan) map[string]string
 	return params
 }
 
-// fieldOf returns the path of the field that an error of [verify.Target.Plan] is about.
+// fieldOf returns the path of the field that an error of [verdict.Plan] is about.
 func (r *CheckRequest) fieldOf(err error) string {
 	var invalid *request.RequestError
 	if !errors.As(err, &invalid) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/out"
@@ -18,7 +19,7 @@ func (e *Engine) tolerances(ctx context.Context, r *CheckRequest) (*Tolerances, 
 	if err != nil {
 		return nil, err
 	}
-	t, err := p.Tolerances(ctx)
+	t, err := advice.Tolerances(ctx, p)
 	if err != nil {
 		return nil, err
 	}

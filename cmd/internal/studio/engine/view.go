@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/describe"
 	"lockcheck/checker/report"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model"
@@ -40,7 +41,7 @@ type element struct {
 func newView(run *replay.Run, ends string) *view {
 	m := run.Plan.Model
 	roles.AddConventional(m)
-	v := &view{run: run, trace: run.Trace(), ends: ends, about: run.Plan.Report(), roles: map[string][]element{}}
+	v := &view{run: run, trace: run.Trace(), ends: ends, about: describe.Request(run.Plan), roles: map[string][]element{}}
 	v.states = append(v.states, state(v.trace.Start))
 	for _, step := range v.trace.Steps {
 		v.states = append(v.states, state(step.State))

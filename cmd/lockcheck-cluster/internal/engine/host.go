@@ -20,7 +20,7 @@ import (
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/visited/disk"
 	"lockcheck/cmd/internal/distributed"
 	"lockcheck/cmd/internal/distributed/rundir"
@@ -71,7 +71,7 @@ func (h *host) serve(ctx context.Context, stderr io.Writer) error {
 	if h.worker.Memory > 0 {
 		defer disk.LimitHeap(h.worker.Memory)()
 	}
-	h.worker.Memory = cmp.Or(h.worker.Memory, verify.DefaultMemory())
+	h.worker.Memory = cmp.Or(h.worker.Memory, plan.DefaultMemory())
 
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()

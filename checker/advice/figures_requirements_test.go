@@ -1,0 +1,43 @@
+package advice_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker/advice"
+	"lockcheck/checker/verify"
+)
+
+func TestThresholdMissesWhatACheckWouldFail(t *testing.T) {
+	for command, missed := range map[string]bool{
+		"redis --ttl 10s --job-time 20s":            true,
+		"redis --ttl 21s --job-time 20s":            false, // it lacks only headroom
+		"redis --ttl 30s --job-time 20s --pause 8s": false,
+		"redis --ttl 25s --job-time 20s --pause 8s": true,
+		"redis --ttl 30s --max-failover 10s":        true,
+		"redis --ttl 30s --max-failover 1m":         false,
+		"redlock --nodes 3 --ttl 1s":                false, // unsafe, but nothing is required
+	} {
+		if got := tolerancesOf(t, command).Missed; got != missed {
+			t.Errorf("%s: missed is %t", command, got)
+		}
+	}
+}
+
+func TestThresholdRecommendsNoLeaseForTheDefaultJob(t *testing.T) {
+	for command, recommends := range map[string]bool{
+		"redis --pause 45s":               false,
+		"redis --max-failover 10s":        false,
+		"redis --pause 45s --job-time 0s": true,
+		"redisson --pause 45s":            true, // it renews its lease
+	} {
+		found, err := advice.Tolerances(t.Context(), parseCommand(t, command, verify.Timed()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := found.Recommendation
+		if (r.Options != "") != recommends || strings.Contains(r.Obstacle, "--job-time") == recommends {
+			t.Errorf("%s: options %q, obstacle %q", command, r.Options, r.Obstacle)
+		}
+	}
+}

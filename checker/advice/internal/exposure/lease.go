@@ -1,0 +1,130 @@
+package exposure
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/probe"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// longerLease returns a lease that covers the work with headroom, if the work outlasts the present
+// one and that alone breaks the lock. Otherwise it returns nil.
+func longerLease(ctx context.Context, check *plan.Plan) (*report.LongerLease, error) {
+	work, givesWork := givenWork(check)
+	lease, hasLease := check.Duration("lease")
+	outlastsLease := givesWork && hasLease && work.Value.Cmp(lease.Value) >= 0
+	if !outlastsLease {
+		return nil, nil
+	}
+	renewal := caveat.Renewal(&check.Config)
+	if renewal != nil && renewal.Every != "" { // a job may outlast a lease that is renewed
+		return nil, nil
+	}
+	longer, found := leaseCovering(work, check.SingleFaults())
+	if !found {
+		return nil, nil
+	}
+
+	// The lease is to blame only if changing it changes the verdict.
+	if before := tryLease(ctx, check, lease.Text); before.Outcome() != plan.Found {
+		return nil, before.Bug()
+	}
+	after := tryLease(ctx, check, longer.String())
+	if after.Outcome() != plan.Clear {
+		return nil, after.Bug()
+	}
+
+	option := subject.OptionFor(&check.Config, lease.Flag)
+	return &report.LongerLease{
+		Option:       nameToRaise(check, option),
+		Value:        longer.String(),
+		Work:         work.Text,
+		StopsRenewal: option.Sets["renewal"] == "off",
+		RenewedAt:    renewalInFiles(check),
+		Claim:        after.Plan.Claim("", false, nil),
+	}, nil
+}
+
+// renewalInFiles returns the place at which the request's files renew the lock, if the model can too.
+func renewalInFiles(check *plan.Plan) string {
+	if _, canRenew := check.DurationOf("renew"); !canRenew {
+		return ""
+	}
+	for _, source := range check.Request.Sources {
+		if source.RenewedAt != "" {
+			return source.RenewedAt
+		}
+	}
+	return ""
+}
+
+// nameToRaise returns the name of an option, or that of the call's argument that overrides it in the
+// request's files, as a lock's own lease does in Spring.
+func nameToRaise(check *plan.Plan, option specs.Option) string {
+	name := cmp.Or(option.Argument, option.Name)
+	letters := func(word string) string { return strings.ReplaceAll(subject.Fold(word), "-", "") }
+	for _, source := range check.Request.Sources {
+		_, argument, isArgument := strings.Cut(source.Key, ".")
+		hasOtherName := !strings.HasSuffix(letters(argument), letters(name))
+		if source.Option == option.Name && isArgument && hasOtherName {
+			return source.Key
+		}
+	}
+	return name
+}
+
+// givenWork returns how long the whole job takes, and whether the request says so.
+func givenWork(check *plan.Plan) (work murphi.DurationSetting, given bool) {
+	// Look for the flag first, because it lacks the role if the job may overrun.
+	if job, ok := check.DurationOf(request.JobTimeFlag); ok {
+		return job, check.Given(job.Flag)
+	}
+
+	work, hasWork := check.Duration("work")
+	total := check.JobTime()
+	if total != nil && total.Cmp(work.Value) > 0 { // the job has several steps of that length
+		work.Value = total
+		work.Text = work.Dimension.Text(total)
+	}
+	return work, hasWork && check.Given(work.Flag)
+}
+
+// leaseCovering returns the least round duration that covers the work and the faults with headroom.
+func leaseCovering(work murphi.DurationSetting, faults []subject.SingleFault) (lease time.Duration, found bool) {
+	nanoseconds, _ := work.Value.Float64()
+	needed := time.Duration(nanoseconds)
+	for _, fault := range faults {
+		length, _ := time.ParseDuration(fault.Length)
+		needed += length
+	}
+
+	values := subject.RoundValues()
+	i, _ := slices.BinarySearch(values, subject.WithHeadroom(needed))
+	if i == len(values) {
+		return 0, false
+	}
+	return values[i], true
+}
+
+// tryLease runs a timed check with another lease. It keeps the faults of a request that
+// has --pause or --delay, and otherwise has none. The product may refuse that lease.
+func tryLease(ctx context.Context, check *plan.Plan, lease string) plan.Answer {
+	var change plan.Change
+	if check.SingleFaults() == nil {
+		change = plan.Change{Timed: true, Safety: true, Faults: "none"}
+	}
+	change.Durations = map[string]string{check.FlagOf("lease"): lease}
+
+	return probe.Try(ctx, check, change, plan.Effort{Budget: budget.LongerLease, First: true})
+}

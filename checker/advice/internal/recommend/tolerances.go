@@ -1,0 +1,103 @@
+package recommend
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/limits"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/availability"
+)
+
+// Tolerances is advice.Tolerances. A diagnosis needs it too.
+func Tolerances(ctx context.Context, p *plan.Plan) (*report.Tolerances, error) {
+	p, err := verdict.ForFigures(p)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.RequireExactClients("threshold"); err != nil {
+		return nil, err
+	}
+	if !p.Request.Timed {
+		return nil, request.Invalid("timing", "any", errors.New("tolerances need --timing bounded"))
+	}
+	ctx, cancel := plan.WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+
+	// Progress reports show the figures that are known so far.
+	survey := limits.NewSurvey(ctx, p)
+	survey.OnFigure = func(partial *report.Tolerances) { p.SetKnown(partial.Known()) }
+	defer p.SetKnown("")
+
+	tolerances, err := survey.Tolerances()
+	if err != nil {
+		return nil, err
+	}
+	if err := availability.AddFigures(ctx, p, tolerances); err != nil {
+		return nil, err
+	}
+	undecided, err := holdToRequirements(ctx, p, tolerances)
+	if err != nil {
+		return nil, err
+	}
+	if err := Add(ctx, p, survey, tolerances); err != nil {
+		return nil, err
+	}
+	tolerances.Limit = cmp.Or(tolerances.Limit, undecided)
+	if !tolerances.Unsafe {
+		tolerances.Limit = cmp.Or(tolerances.Limit, LimitOfFigures(ctx, p))
+	}
+	return tolerances, nil
+}
+
+// holdToRequirements runs the check of whatever the user requires, so that threshold agrees with the command
+// check. It sets t.Missed, and returns why that check is INCOMPLETE, or nil.
+func holdToRequirements(ctx context.Context, p *plan.Plan, t *report.Tolerances) (*checker.Limit, error) {
+	if !IsAsked(p) {
+		return nil, nil
+	}
+	req := p.Current()
+	switch {
+	case request.HasSizedFault(&req):
+	case req.HasRequirements() && cmp.Or(req.Faults, "none") == "none": // a check of availability alone
+		req.Faults = ""
+		req.Timed = false
+	default: // the default faults may last any time
+		req.Faults = cmp.Or(req.Faults, "none")
+	}
+
+	var r *report.Report
+	check, err := verdict.Replan(p, req)
+	if err == nil {
+		r, err = verdict.Search(ctx, check)
+	}
+	if errors.As(err, new(*request.RequestError)) { // the model cannot answer it, but the figures are still of use
+		return report.Undecided(phrase.OneLine(err.Error())), nil
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	t.Missed = r.Result.Verdict == checker.Unsafe
+	if r.Result.Verdict != checker.Incomplete {
+		return nil, nil
+	}
+	return cmp.Or(r.Result.Limit, report.Undecided("the check of your requirements did not finish")), nil
+}
+
+// LimitOfFigures says why the safe figures of an analysis prove nothing about the user's lock, or returns nil.
+func LimitOfFigures(ctx context.Context, p *plan.Plan) *checker.Limit {
+	gaps := slices.Concat(p.Request.Gaps, caveat.ModelGap(ctx, &p.Config, nil), caveat.GapsOfFigures(ctx, &p.Config))
+	if len(gaps) == 0 || p.Request.Trusts == request.TrustRequest {
+		return nil
+	}
+	return report.Undecided(report.GapText(gaps))
+}

@@ -1,0 +1,140 @@
+package plan_test
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/durations"
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+)
+
+// The cell with duplicate has another property, and a budget needs its own model. The last
+// cell, which only the slow tests have, is too large. Rules choose the random tokens.
+func TestCellsOfARowShareAProgram(t *testing.T) {
+	for _, token := range effort.FewerRows(t, []string{"counter"}, []string{"counter", "random", "snowflake"}) {
+		cell := func(r *request.Request) {
+			r.Headline, r.MaxStates = true, plan.sharedStates+1
+			r.Params = map[string]string{"token": token, "guard": "reject-lower"}
+		}
+		p := plantest.WithOptions("ttl", verify.Faults("none"), cell)
+		for _, tt := range []struct {
+			faults string
+			shared bool
+		}{
+			{"none", true}, {"pause", true}, {"failover", true}, {"duplicate", true}, {"crash", true}, {"pause=1", true},
+			{"loss", true}, {"pause,freeze,delay,loss,crash,partition,reap,clock-jump,duplicate", false},
+		} {
+			level := effort.Exhaustive
+			if token == "counter" {
+				level = effort.Extended
+			}
+			if !tt.shared && !effort.Includes(t, level) {
+				continue
+			}
+			p = plantest.Must(p.SwitchFaults(tt.faults))
+			got := plantest.Must(verdict.Check(t.Context(), p))
+			own := plantest.WithOptions("ttl", verify.Faults(tt.faults), cell)
+			if err := own.Compile(); err != nil {
+				t.Fatal(err)
+			}
+			if want := plantest.Must(verdict.Check(t.Context(), own)); !reflect.DeepEqual(got, want) {
+				t.Errorf("--token %s --faults %s: the reports differ, with %d and %d states", token, tt.faults, got.Result.States, want.Result.States)
+			}
+			if shared := p.System == nil; shared != tt.shared && token == "counter" {
+				t.Errorf("--faults %s: shared is %t after %d states", tt.faults, shared, got.Result.States)
+			}
+		}
+	}
+}
+
+// The cells share one slice, so each must still switch off the faults that it lacks.
+func TestSlicedProbesDecideAsTheirOwnPrograms(t *testing.T) {
+	p := plantest.WithOptions("ttl", func(r *request.Request) { r.Params = map[string]string{"guard": "compare-version", "workload": "rmw"} })
+	for _, faults := range []string{"none", "restart", "duplicate", "pause"} {
+		decide := func(e plan.Effort) *checker.Result {
+			return plantest.Must(durations.Try(t.Context(), plantest.Must(p.With(plan.Change{Faults: faults, Probe: true})), e))
+		}
+		got, want := decide(plan.Effort{NoTraces: true, Sliced: true}), decide(plan.Effort{NoTraces: true})
+		sameRules := slices.EqualFunc(got.Rules, want.Rules, func(a, b checker.RuleCount) bool { return (a.Taken > 0) == (b.Taken > 0) })
+		if !got.Sliced || got.States > want.States || !sameRules || !reflect.DeepEqual(got.Properties, want.Properties) {
+			t.Errorf("--faults %s: got %+v, want %+v", faults, got, want)
+		}
+	}
+}
+
+func TestSearchUntilViolationsStopsAfterTheLastOfThem(t *testing.T) {
+	check := plantest.WithOptions("ttl", verify.Faults("restart"))
+	whole := plantest.Must(durations.Try(t.Context(), check, plan.Effort{NoTraces: true}))
+	for _, until := range [][]string{{"grant-exclusion"}, {"grant-exclusion", "no-stale-write"}, {"grant-exclusion", "no-false-start"}} {
+		got := plantest.Must(durations.Try(t.Context(), check, plan.Effort{NoTraces: true, Until: until}))
+		allViolated := true
+		for i, want := range whole.Properties {
+			if !slices.Contains(until, want.Name) {
+				continue
+			}
+			allViolated = allViolated && want.Decision == checker.Violated
+			if got.Properties[i].Decision != want.Decision {
+				t.Errorf("until %v: got %+v, want %+v", until, got.Properties[i], want)
+			}
+		}
+		if stopped := got.States < whole.States; stopped != allViolated {
+			t.Errorf("until %v: %d of %d states", until, got.States, whole.States)
+		}
+	}
+}
+
+// Without ranks the tokens run out, so a program with ranks would turn INCOMPLETE into SAFE.
+func TestSharedProgramHasTheSameReductions(t *testing.T) {
+	target, planner := plantest.Must(plan.Library("ttl-fencing")), &plan.Planner{Capacity: 4}
+	first := plantest.Must(planner.Plan(target, verify.NewRequest(verify.Faults("crash"), func(r *request.Request) { r.Headline = true })))
+	plantest.Must(verdict.Check(t.Context(), first))
+	planner.Release(first)
+	req := verify.NewRequest(verify.Faults("none"), func(r *request.Request) { r.Headline, r.NoRanks = true, true })
+	got, want := plantest.Must(verdict.Check(t.Context(), plantest.Must(planner.Plan(target, req)))), plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(target, req))))
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v with %d states, want %v with %d", got.Result.Verdict, got.Result.States, want.Result.Verdict, want.Result.States)
+	}
+}
+
+func TestMarginReusesTheGraphOfTheVerdict(t *testing.T) {
+	p := plantest.WithOptions("ttl", verify.Faults("pause=1"), verify.Timed(), verify.Param("work", "0s"))
+	got := plantest.Must(verdict.Check(t.Context(), p))
+	want := new(*got)
+	if p.graph == nil {
+		t.Fatal("the check keeps no graph")
+	}
+	if err := advice.AddMargin(t.Context(), p, got); err != nil || p.graph != nil {
+		t.Fatalf("the margin leaves the graph: %v", err)
+	}
+	if err := advice.AddMargin(t.Context(), p, want); err != nil || got.Margin.LastSafe == "" || !reflect.DeepEqual(got.Margin, want.Margin) {
+		t.Errorf("got %+v, and with a new graph %+v, %v", got.Margin, want.Margin, err)
+	}
+	plantest.Must(verdict.Check(t.Context(), p))
+	if (&plan.Planner{Capacity: 1}).Release(p); p.graph != nil {
+		t.Error("a released plan keeps its graph")
+	}
+}
+
+// The shared program stops at sharedStates, which is no limit of the request.
+func TestSearchThatOutgrowsTheSharedProgramGoesOn(t *testing.T) {
+	const side = 448 // its square is just above sharedStates
+	const grid = plantest.Header + `var x, y: 0..447; startstate begin x := 0; y := 0; end;
+rule x < 447 ==> begin x := x + 1; end;
+rule begin y := (y + 1) % 448; end;
+invariant "inside" x + y <= 894;`
+	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * plan.sharedStates: checker.Safe, 1000: checker.Incomplete} {
+		p := plantest.WithOptions(grid, func(r *request.Request) { r.Headline, r.MaxStates = true, limit })
+		res := plantest.Must(verdict.Check(t.Context(), p)).Result
+		if shared := p.System == nil; res.Verdict != want || shared != (limit == 1000) || !shared && res.States != side*side {
+			t.Errorf("with the limit %d: %v after %d states, shared is %t", limit, res.Verdict, res.States, shared)
+		}
+	}
+}

@@ -1,0 +1,69 @@
+package plan_test
+
+import (
+	"testing"
+
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify"
+	"lockcheck/specs"
+)
+
+func TestCommandAndKeys(t *testing.T) {
+	target, err := plan.Library("ttl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan := func(req request.Request) *plan.Plan {
+		p, err := verdict.Plan(target, req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return p
+	}
+	base := plan(request.Request{})
+	for _, c := range []struct {
+		req                    request.Request
+		command                string
+		sameResult, sameStates bool
+	}{
+		{request.Request{Faults: "default", Limits: request.Limits{Workers: 3}}, "ttl", true, true},
+		{verify.NewRequest(verify.Param("clients", 2)), "ttl --clients 2", true, true},
+		{verify.NewRequest(verify.Param("clients", 3)), "ttl --clients 3", false, false},
+		{verify.NewRequest(verify.Fair()), "ttl --fair", false, true},
+		{request.Request{Limits: request.Limits{MaxDepth: new(0)}}, "ttl --max-depth 0", false, true},
+		{verify.NewRequest(verify.Invariant("1 < 2")), "ttl --invariant '1 < 2'", false, false},
+		{request.Request{NoSymmetry: true}, "ttl --symmetry off", false, false},
+	} {
+		p := plan(c.req)
+		result, states := verdict.Key(p) == verdict.Key(base), p.SearchKey(request.StateSpace) == base.SearchKey(request.StateSpace)
+		if p.Command() != c.command || result != c.sameResult || states != c.sameStates {
+			t.Errorf("%s: command %s, same result %t, same states %t", c.command, p.Command(), result, states)
+		}
+	}
+}
+
+func TestKeyHoldsTheProductsLimits(t *testing.T) {
+	free := plantest.Must(plan.Library("ttl"))
+	clamped := &plan.Target{Name: free.Name, Fsys: free.Fsys, File: free.File, Entry: new(*free.Entry)}
+	clamped.Entry.Limits = []specs.Limit{{Flag: "ttl", Min: "20s"}}
+	req := verify.NewRequest(verify.Timed(), verify.Param("ttl", "10s"))
+	if verdict.Key(plantest.Must(verdict.Plan(clamped, req))) == verdict.Key(plantest.Must(verdict.Plan(free, req))) {
+		t.Error("a TTL that the product raises has the key of one that it does not")
+	}
+}
+
+// Each pair configures the same model, but only one of the two may have a gap or a hidden violation.
+func TestKeyHoldsWhatAVerdictTakesOnTrust(t *testing.T) {
+	key := func(trusts request.Trust, keepsData bool) string {
+		return verdict.Key(plantest.WithOptions("zkqueue", verify.Faults("crash"), func(r *request.Request) { r.Trusts, r.MustKeepData = trusts, keepsData }))
+	}
+	if key(request.TrustDefaults, true) == key(request.TrustDefaults, false) {
+		t.Error("a gate on data has the key of a plain check")
+	}
+	if verdict.Key(plantest.WithOptions("zkqueue", verify.Faults("crash"), verify.Param("clients", 2))) == key(0, false) {
+		t.Error("stated clients have the key of the default ones")
+	}
+}

@@ -1,0 +1,18 @@
+package plan_test
+
+import (
+	"testing"
+
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan/internal/source"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+)
+
+func TestChecksumCoversAddedInvariants(t *testing.T) {
+	plain := plantest.WithOptions(plantest.Counter)
+	added := plantest.Must(verdict.Plan(plain.Target, request.Request{Invariants: []string{"x < 2"}}))
+	if sum := plain.ModelChecksum(); sum != source.Checksum(plain.Model) || sum == added.ModelChecksum() {
+		t.Errorf("got %s without the invariant and %s with it", sum, added.ModelChecksum())
+	}
+}

@@ -1,0 +1,65 @@
+package plan_test
+
+import (
+	"reflect"
+	"testing"
+
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify"
+)
+
+// To find the cause of a violation, each cell checks the lock again without one of the user's flags.
+func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
+	target := plantest.Must(plan.Library("ttl"))
+	planner := plan.Planner{Capacity: 2}
+
+	var first *plan.family
+	for _, faults := range []string{"pause", "delay", "reap"} {
+		req := verify.NewRequest(verify.Faults(faults))
+		req.Params = map[string]string{"release": "blind"}
+		req.Headline = true
+
+		cell := plantest.Must(planner.Plan(target, req))
+		got := plantest.Must(verdict.Check(t.Context(), cell))
+		want := plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(plantest.Must(plan.Library("ttl")), req))))
+		if !reflect.DeepEqual(got.Result, want.Result) || got.Violation().CausedBy != "--release blind" {
+			t.Errorf("--faults %s: the cell shows %+v, and a check of its own %+v", faults, got.Violation(), want.Violation())
+		}
+
+		var undone []*plan.Plan
+		for _, l := range cell.Relatives.lineages.Range {
+			if plans := l.(*plan.lineage).plans; len(plans) > 0 && plans[0].Settings.Params["release"] == "compare" {
+				undone = plans
+			}
+		}
+		if len(undone) != 1 {
+			t.Fatalf("--faults %s: %d models without the flag, want 1", faults, len(undone))
+		}
+		if first == nil {
+			first = undone[0].Family
+		}
+		if undone[0].Family != first || len(first.programs) != 1 {
+			t.Errorf("--faults %s: the cell does not use the row's program", faults)
+		}
+		planner.Release(cell)
+	}
+}
+
+func TestPlannerChecksSymmetryAgain(t *testing.T) {
+	const asymmetric = `type id: scalarset(2); var first: id; done: boolean;
+		startstate begin undefine first; done := false; end;
+		rule !done ==> begin for c: id do first := c; end; done := true; end;`
+	target, planner := plan.FromText("m.murphi", asymmetric), plan.Planner{Capacity: 1}
+	planner.Release(plantest.Must(planner.Plan(target, request.Request{NoSymmetry: true})))
+	reused, reusedErr := planner.Plan(target, request.Request{})
+	fresh, freshErr := verdict.Plan(target, request.Request{})
+	if freshErr == nil && fresh.Warnings == nil {
+		t.Fatal("the model is symmetric")
+	}
+	if (reusedErr == nil) != (freshErr == nil) || freshErr == nil && reused.Warnings == nil {
+		t.Errorf("got %v, want %v", reusedErr, freshErr)
+	}
+}

@@ -1,0 +1,117 @@
+package plan_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify"
+	"lockcheck/model"
+	"lockcheck/model/effort"
+	"lockcheck/model/interpreter"
+)
+
+func randomFairModel(seed uint64) string {
+	r := rand.New(rand.NewPCG(seed, 23))
+	pick := func(pieces ...string) string {
+		return strings.ReplaceAll(pieces[r.IntN(len(pieces))], "#", fmt.Sprint(r.IntN(3)))
+	}
+	text := `--! protocol random "A random model"
+		type client: scalarset(2); --! names A B
+		token: 0..7; --! ordinal
+		var g: 0..2; at: array [client] of 0..2; top, mark: token;
+		startstate begin g := 0; top := 0; mark := 0; for c: client do at[c] := 0; end; end;
+		ruleset c: client do
+		--! leads-to at[c] = 2
+		cover "served" at[c] = 1;
+	`
+	for i := range 3 + r.IntN(4) {
+		from, to, fault := i, (i+1)%3, ""
+		if i >= 3 {
+			from, to, fault = r.IntN(3), r.IntN(3), pick("", "--! fault crash")
+		}
+		rule := fmt.Sprintf("rule \"R%d\" %s\n at[c] = %d & %s ==> begin at[c] := %d; %s; end;\n", i, fault, from,
+			pick("true", "true", "g != #", "g = #", "mark <= top", "forall d: client do d = c | at[d] != # end"), to,
+			pick("", "g := #", "g := (g + 1) % 3", "if mark <= top then top := top + 1; end", "mark := chosen"))
+		if strings.Contains(rule, "chosen") {
+			rule = "ruleset chosen: token do\n" + rule + "end;\n"
+		}
+		text += rule
+	}
+	return text + "end;"
+}
+
+// starves decides the property of a random model for client A by a greatest fixed
+// point, without strongly connected components. It keeps the states from which, for
+// each action, a run can stay in the set and take the action or see it disabled.
+func starves(g *interpreter.Graph) bool {
+	at := func(s int, value string) bool {
+		return slices.ContainsFunc(g.States[s].State.Vars, func(v model.Var) bool { return v.Path == "at[A]" && v.Value == value })
+	}
+	actions := map[string][]interpreter.GraphEdge{}
+	for _, e := range g.Edges {
+		if name := e.Step.Rule + e.Step.Args[0].Value; e.Step.Fault == "" {
+			actions[name] = append(actions[name], e)
+		}
+	}
+	set := map[int]bool{}
+	for s := range g.States {
+		if !at(s, "2") {
+			set[s] = true
+		}
+	}
+	for size := -1; size != len(set); {
+		size = len(set)
+		for _, edges := range actions {
+			keep := maps.Clone(set)
+			for _, e := range edges {
+				delete(keep, e.From)
+			}
+			for _, e := range edges {
+				if set[e.From] && set[e.To] {
+					keep[e.From] = true
+				}
+			}
+			for size := -1; size != len(keep); {
+				size = len(keep)
+				for _, e := range g.Edges {
+					if set[e.From] && keep[e.To] {
+						keep[e.From] = true
+					}
+				}
+			}
+			set = keep
+		}
+	}
+	return slices.ContainsFunc(slices.Collect(maps.Keys(set)), func(s int) bool { return at(s, "1") })
+}
+
+func TestFairAgreesWithNaiveSearch(t *testing.T) {
+	models := effort.Size[uint64](40, 40, 300)
+	verdicts := map[checker.Verdict]uint64{}
+	for seed := range models {
+		text := randomFairModel(seed)
+		p, err := verdict.Plan(plan.FromText("m.murphi", text), request.Request{})
+		if err != nil {
+			t.Fatalf("%v\n%s", err, text)
+		}
+		want := checker.Safe
+		if g, _ := interpreter.Explore(p.Model, interpreter.Options{Ranks: true}, 1000); starves(g) {
+			want = checker.Unsafe
+		}
+		if got := verdict_test.resultOf(t, text, verify.Fair()).Verdict; got != want {
+			t.Fatalf("seed %d: %v, want %v\n%s", seed, got, want, text)
+		}
+		verdicts[want]++
+	}
+	if min(verdicts[checker.Safe], verdicts[checker.Unsafe]) < models/5 {
+		t.Errorf("the models are one-sided: %v", verdicts)
+	}
+}

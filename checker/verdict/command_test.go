@@ -1,0 +1,36 @@
+package verdict_test
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify"
+)
+
+// Advice prints such a request as SAFE, so a check of it must agree.
+func TestRequestWithItsAssumptionsHasNoGap(t *testing.T) {
+	for _, c := range []struct {
+		lock, flags string
+		stated      []string
+	}{
+		{"redis", "--ttl 30s --pause 25s", []string{"job-time", "ttl"}},
+		{"redis", "--ttl 30s --pause 25s --work 0s", []string{"ttl", "work"}},
+		{"ttl-fencing", "--pause 25s", nil},
+		{"ttl-fencing", "--faults crash --reads fenced", nil},
+		{"redlock-extend", "--faults crash --nodes 1", []string{"nodes"}},
+	} {
+		req := verify.NewRequest(asked(c.flags))
+		p := plantest.WithOptions(c.lock, asked(c.flags))
+		req = verdict.withAssumptions(p, req)
+
+		stated := slices.Sorted(maps.Keys(req.Params))
+		res := plantest.Must(verdict.Search(t.Context(), plantest.Must(verdict.Plan(p.Target, req)))).Result
+		if !slices.Equal(stated, c.stated) || res.Verdict != checker.Safe {
+			t.Errorf("%s %s: with %v it is %s", c.lock, c.flags, req.Params, outcomeOf(res))
+		}
+	}
+}

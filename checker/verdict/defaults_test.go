@@ -1,0 +1,212 @@
+package verdict_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/advice"
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+)
+
+// asked turns flags, each with a value, into a request.
+func asked(flags string) verify.Option {
+	return func(r *request.Request) {
+		words := strings.Fields(flags)
+		for i := 0; i < len(words); i += 2 {
+			flag, value := strings.TrimPrefix(words[i], "--"), words[i+1]
+			fields := map[string]*string{
+				"faults": &r.Faults, "pause": &r.Pause, "delay": &r.Delay, "clock-jump": &r.ClockJump,
+				"outage": &r.Outage, "max-failover": &r.MaxFailover,
+			}
+			switch {
+			case fields[flag] != nil:
+				*fields[flag] = value
+			case flag == "property":
+				verify.Properties(value)(r)
+			default:
+				verify.Param(flag, value)(r)
+			}
+		}
+	}
+}
+
+// outcomeOf returns the verdict with its gaps, or with the default that hid its violation.
+func outcomeOf(res *checker.Result) string {
+	switch {
+	case res.HasGap():
+		return fmt.Sprintf("%s: %s", res.Gaps[0].Kind, report.GapText(res.Gaps))
+	case res.Varied != nil:
+		return "unsafe with " + res.Varied.Flags
+	}
+	return res.Verdict.String() + "."
+}
+
+func TestPassAnswersTheQuestion(t *testing.T) {
+	type row struct{ lock, flags, want string }
+	rows := []row{
+		{"ttl", "--clients 1", "vacuous: one client cannot race; use --clients 2"},
+		{"ttl", "--faults pause=0", "vacuous: no fault occurs"},
+		{"ttl", "--faults none", "safe."},
+		{"zkqueue", "--faults clock-jump --clients 2", "safe."},
+
+		{"redlock-extend", "--pause 60s --ttl 8s --job-time 4s --nodes 1", "weakened: the check weakens your faults: no pause after the extension; add --pauses anywhere"},
+		{"redlock-extend", "--pause 60s --ttl 8s --job-time 4s --nodes 1 --pauses after-check", "safe."},
+		{"redlock-extend", "--faults crash --nodes 1", "safe."},
+		{"redlock-extend", "--nodes 1", "safe."},
+		{"etcd-recheck", "--faults pause --clients 2", "weakened: the check weakens your faults: faults never hit a holder"},
+		{"etcd-recheck", "--faults default --clients 2", "safe."},
+
+		{"redis", "--ttl 30s --job-time 1s --pause 5s --max-delay 60s", "unused: --max-delay 60s is not used, because the check has no delay; use --delay 60s in its place"},
+		{"redis", "--ttl 30s --job-time 1s --faults crash --max-pause 5s", "unused: --max-pause 5s is not used"},
+		{"redis", "--ttl 30s --job-time 1s --pause 5s --max-jump 5s", "unused: --max-jump 5s is not used"},
+		{"ttl-fencing", "--reads fenced", "unused: --reads fenced is not used, because the job has no read; add --workload rmw"},
+		{"ttl-fencing", "--reads fenced --faults crash --workload rmw", "safe."},
+		{"ttl-fencing", "--reads fenced --faults crash --workload write", "safe."},
+		{"ttl-fencing", "--reads plain --faults crash", "safe."},
+		{"ttl-fencing", "--faults pause --max-pause 5s", "safe."},
+
+		{"redis", "--ttl 30s --pause 25s", "job-time: safe only if the job takes under 5s; add --job-time"},
+		{"redis", "--ttl 30s --pause 25s --job-time 1s", "safe."},
+		{"redis", "--ttl 30s --pause 25s --work 0s", "safe."},
+		{"redis", "--ttl 30s --pause 25s --job-time 6s", "unsafe."},
+		{"redis", "--ttl 3h --pause 1h", "job-time: safe only if the job takes under 2h"},
+		{"redis", "--ttl 30s --pause 25s --max-failover 1m", "job-time: safe only if the job takes under 5s"},
+		{"redis", "--ttl 30s --max-failover 1m", "safe."},
+		{"redlock", "--clock-jump 3s", "job-time: safe only if the job takes under 4.6s"},
+		{"ttl-fencing", "--pause 25s", "safe."},
+		{"redisson", "--pause 5s", "safe."},
+		{"mysql", "--pause 30s", "safe."},
+		{"kazoo", "--outage 2s", "safe."},
+
+		{"zkqueue-no-recheck", "--faults crash", "unsafe with --clients 3"},
+		{"zkqueue-no-recheck", "--faults crash --clients 2", "safe."},
+		{"kazoo", "--pause 2s --job-time 1m", "safe."},
+		{"liquibase", "--faults crash --pause 5s", "unsafe with --timing any"},
+		{"liquibase", "--faults crash --pause 5s --property no-stale-write", "safe."},
+		{"liquibase", "--pause 5s", "safe."},
+		{"redis", "--faults crash --pause 5s --job-time 1s", "safe."},
+	}
+	for _, c := range rows {
+		res := plantest.Must(verdict.Search(t.Context(), plantest.WithOptions(c.lock, asked(c.flags)))).Result
+		if got := outcomeOf(res); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s %s: got %q, want %q", c.lock, c.flags, got, c.want)
+		}
+	}
+}
+
+// With --timing bounded, the first of these would be INCOMPLETE.
+func TestNoteOnDurationsNamesOurJob(t *testing.T) {
+	for flags, want := range map[string]string{
+		"--ttl 30s --faults crash":               "it is also SAFE with your durations and a job of 0s; give yours with --job-time",
+		"--ttl 30s --faults crash --job-time 5s": "it is also SAFE with your durations (--timing bounded)",
+	} {
+		if notes := plantest.Check(t, "redis", asked(flags)).Notes; !slices.Contains(notes, want) {
+			t.Errorf("%s: the notes are %q", flags, notes)
+		}
+	}
+}
+
+func TestNamedFaultMustOccur(t *testing.T) {
+	model := plantest.Header + plantest.Counter + "--! fault pause\nrule x = 0 ==> begin x := 1; end;\n--! fault crash\nrule x > 2 ==> begin x := 0; end;\ninvariant x + x != 3;"
+	implied := func(r *request.Request) { r.ImpliedFaults = true }
+	for _, c := range []struct {
+		options []verify.Option
+		want    string
+	}{
+		{[]verify.Option{verify.Faults("pause,crash")}, "untested: the fault crash never occurs"},
+		{[]verify.Option{verify.Faults("pause,crash"), implied}, "safe."},
+		{[]verify.Option{verify.Faults("all")}, "safe."},
+		{[]verify.Option{verify.Faults("pause")}, "safe."},
+	} {
+		if got := outcomeOf(plantest.Check(t, model, c.options...).Result); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%+v: got %q, want %q", verify.NewRequest(c.options...), got, c.want)
+		}
+	}
+}
+
+func TestGapOfTheRequestReachesEveryResult(t *testing.T) {
+	doubted := func(r *request.Request) {
+		r.Gaps = []checker.Gap{{Kind: checker.GapConfig, Why: "a doubt", Fix: "settle it"}}
+	}
+	for _, flags := range []string{"--pause 2s", "--outage 2s"} {
+		if res := plantest.Check(t, "redisson", asked(flags), doubted).Result; !res.HasGap() {
+			t.Errorf("%s: %s", flags, res.Verdict)
+		}
+	}
+	if limit := plantest.Must(advice.Threshold(t.Context(), plantest.WithOptions("ttl", verify.Timed(), verify.Faults("pause=1"), doubted), advice.Range{Flag: "max-pause"})).Limit; limit == nil {
+		t.Error("the threshold is complete")
+	}
+}
+
+func TestFiguresIgnoreDefaultsButNotVacuity(t *testing.T) {
+	for clients, isVacuous := range map[int]bool{1: true, 2: false} {
+		options := []verify.Option{verify.Timed(), verify.Faults("pause=1"), verify.Param("clients", clients)}
+		threshold := plantest.Must(advice.Threshold(t.Context(), plantest.WithOptions("ttl", options...), advice.Range{Flag: "max-pause"}))
+		grid := plantest.Must(advice.Map(t.Context(), plantest.WithOptions("ttl", options...), advice.Grid{X: "ttl=10s..20s:2", Y: "max-pause=1s..2s:2"}))
+		if (threshold.Limit != nil) != isVacuous || (grid.Limit != nil) != isVacuous {
+			t.Errorf("%d clients: the limits are %v and %v", clients, threshold.Limit, grid.Limit)
+		}
+		if effort.Includes(t, effort.Standard) {
+			tolerances := plantest.Must(advice.Tolerances(t.Context(), plantest.WithOptions("ttl-fencing", options...)))
+			explained := plantest.Must(advice.Explain(t.Context(), plantest.WithOptions("ttl", options...))).Report.Result
+			if (tolerances.Limit != nil) != isVacuous || explained.HasGap() != isVacuous {
+				t.Errorf("%d clients: the limit is %v, and the explanation is %s", clients, tolerances.Limit, explained.Verdict)
+			}
+		}
+	}
+
+	trusting := func(r *request.Request) { r.Trusts = request.TrustRequest }
+	if res := plantest.Check(t, "redis", verify.Pause(25*time.Second), trusting).Result; res.Verdict != checker.Safe {
+		t.Errorf("the check for a picture is %s", res.Verdict)
+	}
+}
+
+// The cache keeps only the rule numbers of a trace, so its plan must be found again.
+func TestHiddenViolationIsRestored(t *testing.T) {
+	for lock, flags := range map[string]string{"zkqueue-no-recheck": "--faults crash", "liquibase": "--faults crash --pause 5s"} {
+		found := plantest.Check(t, lock, asked(flags))
+		p := plantest.WithOptions(lock, asked(flags))
+		again := verdict.ReportOf(p, plantest.Must(p.Restore(found.Result)))
+		if again.Command != found.Command || again.Violation().Name != found.Violation().Name || again.Notes[0] != report.VariationNote(found.Result.Varied) {
+			t.Errorf("%s: restored as %q with the notes %q", found.Command, again.Command, again.Notes)
+		}
+	}
+}
+
+func TestTrustSkipsOnlyItsOwnDefault(t *testing.T) {
+	for trusts, want := range map[request.Trust]struct {
+		verdict   checker.Verdict
+		isUntried bool
+	}{
+		0:                     {checker.Unsafe, false},
+		request.TrustJobTime:  {checker.Unsafe, false},
+		request.TrustClients:  {checker.Safe, true},
+		request.TrustDefaults: {checker.Safe, true},
+		request.TrustRequest:  {checker.Safe, false}, // nobody will finish this verdict
+	} {
+		p := plantest.WithOptions("zkqueue-no-recheck", asked("--faults crash"), func(r *request.Request) { r.Trusts = trusts })
+		v := plantest.Must(verdict.Search(t.Context(), p)).Result.Verdict
+		if v != want.verdict || verdict.HasUntriedDefaults(p) != want.isUntried || verdict.TriesThirdClient(p) != (v == checker.Unsafe) {
+			t.Errorf("trust %b: %s, with untried defaults: %t", trusts, v, verdict.HasUntriedDefaults(p))
+		}
+	}
+}
+
+func TestTryDefaultsFindsWhatTrustHasHidden(t *testing.T) {
+	p := plantest.WithOptions("zkqueue-no-recheck", asked("--faults crash"), func(r *request.Request) { r.Trusts = request.TrustDefaults })
+	trusting := plantest.Must(verdict.Search(t.Context(), p)).Result
+
+	p.Request.Trusts = 0
+	if res := plantest.Must(verdict.TryDefaults(t.Context(), p, trusting)); outcomeOf(res) != "unsafe with --clients 3" {
+		t.Errorf("got %s", outcomeOf(res))
+	}
+}

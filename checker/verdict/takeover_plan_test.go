@@ -1,0 +1,32 @@
+package verdict_test
+
+import (
+	"os"
+	"regexp"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/verdict"
+)
+
+func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {
+	starter := string(plantest.Must(os.ReadFile("../../specs/starter/heartbeat.murphi")))
+	starter = regexp.MustCompile("--! takeover.*").ReplaceAllString(starter, "") // so that only a search decides
+	for limit, want := range map[string]checker.Verdict{"1s": checker.Unsafe, "1h": checker.Safe} {
+		p := plantest.WithOptions(starter, asked("--max-failover "+limit))
+		r := plantest.Must(verdict.Check(t.Context(), p))
+		if isOther := verdict.takeoverPlanOf(p, r) != nil; r.Result.Verdict != want || isOther != (want == checker.Unsafe) {
+			t.Errorf("--max-failover %s: %s, on another model: %t", limit, outcomeOf(r.Result), isOther)
+		}
+	}
+}
+
+func TestTakeoverAddsOnlyAPropertyThatTheModelLacks(t *testing.T) {
+	lacks := plantest.WithOptions(plantest.Header + plantest.Counter + `invariant "other" x < 3;`)
+	has := plantest.WithOptions(plantest.Header + plantest.Counter + `invariant "fails-over" x < 3;`)
+	if !verdict.AddsProperty(lacks, subject.FailsOver) || verdict.AddsProperty(lacks, "unknown") || verdict.AddsProperty(has, subject.FailsOver) {
+		t.Error("it must add fails-over, and only to the model without it")
+	}
+}
