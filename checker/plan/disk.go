@@ -13,9 +13,9 @@ import (
 	"lockcheck/model"
 )
 
-// SearchSystem searches in memory and continues in files when that is full. A checkpoint
+// searchSystem searches in memory and continues in files when that is full. A checkpoint
 // resumes only with the same identity.
-func SearchSystem(ctx context.Context, sys model.System, opt engine.Options, l request.Limits, identity string) (*checker.Result, error) {
+func searchSystem(ctx context.Context, sys model.System, opt engine.Options, l request.Limits, identity string) (*checker.Result, error) {
 	if l.InMemory && l.RunDir == "" {
 		return engine.Check(ctx, sys, opt)
 	}

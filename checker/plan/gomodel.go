@@ -66,7 +66,7 @@ func (p GoPlan) Run(ctx context.Context, sys *gosystem.System) (*report.Report, 
 
 func (p GoPlan) run(ctx context.Context, sys *gosystem.System, opt engine.Options) (*report.Report, error) {
 	return sys.Check(func(packed model.System) (*checker.Result, error) {
-		res, err := SearchSystem(request.BeginSearch(ctx), packed, opt, p.Request.Limits, "")
+		res, err := searchSystem(request.BeginSearch(ctx), packed, opt, p.Request.Limits, "")
 		if err != nil || !p.Request.Fair {
 			return res, err
 		}

@@ -334,8 +334,8 @@ func (t *table) breaksAsWithFewNodes(ctx context.Context, faulty *plan.Plan, kin
 // classifyAt is [table.classify] with another value of a duration.
 func (t *table) classifyAt(ctx context.Context, check *plan.Plan, flag, value string, size budget.Size) cell {
 	duration, _ := check.DurationOf(flag)
-	size, _ := duration.Parse(value)
-	changed, err := check.WithDurations(map[string]*big.Rat{flag: size})
+	length, _ := duration.Parse(value)
+	changed, err := check.WithDurations(map[string]*big.Rat{flag: length})
 	if err != nil {
 		return undecided
 	}

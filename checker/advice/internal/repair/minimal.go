@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
@@ -17,7 +16,7 @@ func (s *Search) Minimal(ctx context.Context, r *report.Report) (*report.Repairs
 	tried := s.tryAll(ctx)
 	found := &report.Repairs{Property: s.property, Most: s.reach.Changes, Limit: tried.limit}
 
-	unrepaired := plan.Of(s.check, r.Result)
+	unrepaired := r.Result
 	position := map[int]int{} // of each listed candidate in found.Changes
 	for _, single := range tried.singles {
 		remedy := s.remedy(ctx, single)
