@@ -34,7 +34,7 @@ func BenchmarkPlan(b *testing.B) {
 	for _, name := range []string{"ttl", "etcd", "redlock", "zkqueue"} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if err := plantest.WithOptions(name).Compile(); err != nil {
+				if err := plantest.PlanWith(name).Compile(); err != nil {
 					b.Fatal(err)
 				}
 			}

@@ -30,7 +30,7 @@ func TestFlagWarnings(t *testing.T) {
 		{[]verify.Option{verify.Param("renewer-ends", "never"), verify.Param("renew", "10s"), verify.Param("renewal", "checked"), verify.Param("clients", 3)}, ""},
 		{[]verify.Option{verify.Param("reads", "plain"), verify.Faults("all")}, ""},
 	} {
-		got := strings.Join(plantest.WithOptions("ttl", c.options...).FlagWarnings(), "\n")
+		got := strings.Join(plantest.PlanWith("ttl", c.options...).FlagWarnings(), "\n")
 		if !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
@@ -64,7 +64,7 @@ startstate begin x := false; off := false; r.f := true; for i: 0..1 do a[i] := f
 		"b[0] := checked(P)":                           false,
 		"b[0] := P | checked(false)":                   false,
 	} {
-		if got := plantest.WithOptions(model + "rule begin " + body + "; end;").UnusedFlags(); (len(got) == 1) != unused {
+		if got := plantest.PlanWith(model + "rule begin " + body + "; end;").UnusedFlags(); (len(got) == 1) != unused {
 			t.Errorf("%s: unused flags %q", body, got)
 		}
 	}
@@ -79,7 +79,7 @@ func TestUnusedFlagsChangeNothing(t *testing.T) {
 	confirmed := 0
 	for _, name := range effort.FewerRows(t, []string{"ttl", "etcd"}, []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"}) {
 		base := []verify.Option{verify.Faults("pause=1"), verify.MaxStates(1500)}
-		p := plantest.WithOptions(name, base...)
+		p := plantest.PlanWith(name, base...)
 		want, unused := plantest.Must(verdict.Check(t.Context(), p)).Result, p.UnusedFlags()
 		for _, info := range murphi.Params(p.Model) {
 			for _, value := range info.Values {
@@ -112,7 +112,7 @@ func TestNewJudge(t *testing.T) {
 		return all
 	}
 	for _, properties := range [][]string{nil, {"all"}, {"mutual-exclusion", "grant-exclusion"}} {
-		p := plantest.WithOptions("zkqueue", verify.Properties(properties...), func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) })
+		p := plantest.PlanWith("zkqueue", verify.Properties(properties...), func(r *request.Request) { r.Deadlock = new(checker.DeadlockStuck) })
 		if err := p.Compile(); err != nil {
 			t.Fatal(err)
 		}

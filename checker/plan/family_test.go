@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
-	"lockcheck/checker/verdict/durations"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
@@ -21,10 +20,10 @@ import (
 func TestCellsOfARowShareAProgram(t *testing.T) {
 	for _, token := range effort.FewerRows(t, []string{"counter"}, []string{"counter", "random", "snowflake"}) {
 		cell := func(r *request.Request) {
-			r.Headline, r.MaxStates = true, plan.sharedStates+1
+			r.Headline, r.MaxStates = true, plan.SharedStates+1
 			r.Params = map[string]string{"token": token, "guard": "reject-lower"}
 		}
-		p := plantest.WithOptions("ttl", verify.Faults("none"), cell)
+		p := plantest.PlanWith("ttl", verify.Faults("none"), cell)
 		for _, tt := range []struct {
 			faults string
 			shared bool
@@ -41,7 +40,7 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 			}
 			p = plantest.Must(p.SwitchFaults(tt.faults))
 			got := plantest.Must(verdict.Check(t.Context(), p))
-			own := plantest.WithOptions("ttl", verify.Faults(tt.faults), cell)
+			own := plantest.PlanWith("ttl", verify.Faults(tt.faults), cell)
 			if err := own.Compile(); err != nil {
 				t.Fatal(err)
 			}
@@ -55,12 +54,18 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 	}
 }
 
+// try returns the result of a search that the model must not refuse.
+func try(t *testing.T, p *plan.Plan, change plan.Change, e plan.Effort) *checker.Result {
+	answer := p.Try(t.Context(), change, e)
+	return plantest.Must(answer.Result, answer.Err)
+}
+
 // The cells share one slice, so each must still switch off the faults that it lacks.
 func TestSlicedProbesDecideAsTheirOwnPrograms(t *testing.T) {
-	p := plantest.WithOptions("ttl", func(r *request.Request) { r.Params = map[string]string{"guard": "compare-version", "workload": "rmw"} })
+	p := plantest.PlanWith("ttl", func(r *request.Request) { r.Params = map[string]string{"guard": "compare-version", "workload": "rmw"} })
 	for _, faults := range []string{"none", "restart", "duplicate", "pause"} {
 		decide := func(e plan.Effort) *checker.Result {
-			return plantest.Must(durations.Try(t.Context(), plantest.Must(p.With(plan.Change{Faults: faults, Probe: true})), e))
+			return try(t, p, plan.Change{Faults: faults, Probe: true}, e)
 		}
 		got, want := decide(plan.Effort{NoTraces: true, Sliced: true}), decide(plan.Effort{NoTraces: true})
 		sameRules := slices.EqualFunc(got.Rules, want.Rules, func(a, b checker.RuleCount) bool { return (a.Taken > 0) == (b.Taken > 0) })
@@ -71,10 +76,10 @@ func TestSlicedProbesDecideAsTheirOwnPrograms(t *testing.T) {
 }
 
 func TestSearchUntilViolationsStopsAfterTheLastOfThem(t *testing.T) {
-	check := plantest.WithOptions("ttl", verify.Faults("restart"))
-	whole := plantest.Must(durations.Try(t.Context(), check, plan.Effort{NoTraces: true}))
+	check := plantest.PlanWith("ttl", verify.Faults("restart"))
+	whole := try(t, check, plan.Change{}, plan.Effort{NoTraces: true})
 	for _, until := range [][]string{{"grant-exclusion"}, {"grant-exclusion", "no-stale-write"}, {"grant-exclusion", "no-false-start"}} {
-		got := plantest.Must(durations.Try(t.Context(), check, plan.Effort{NoTraces: true, Until: until}))
+		got := try(t, check, plan.Change{}, plan.Effort{NoTraces: true, Until: until})
 		allViolated := true
 		for i, want := range whole.Properties {
 			if !slices.Contains(until, want.Name) {
@@ -105,20 +110,20 @@ func TestSharedProgramHasTheSameReductions(t *testing.T) {
 }
 
 func TestMarginReusesTheGraphOfTheVerdict(t *testing.T) {
-	p := plantest.WithOptions("ttl", verify.Faults("pause=1"), verify.Timed(), verify.Param("work", "0s"))
+	p := plantest.PlanWith("ttl", verify.Faults("pause=1"), verify.Timed(), verify.Param("work", "0s"))
 	got := plantest.Must(verdict.Check(t.Context(), p))
 	want := new(*got)
-	if p.graph == nil {
+	if !p.KeepsGraph() {
 		t.Fatal("the check keeps no graph")
 	}
-	if err := advice.AddMargin(t.Context(), p, got); err != nil || p.graph != nil {
+	if err := advice.AddMargin(t.Context(), p, got); err != nil || p.KeepsGraph() {
 		t.Fatalf("the margin leaves the graph: %v", err)
 	}
 	if err := advice.AddMargin(t.Context(), p, want); err != nil || got.Margin.LastSafe == "" || !reflect.DeepEqual(got.Margin, want.Margin) {
 		t.Errorf("got %+v, and with a new graph %+v, %v", got.Margin, want.Margin, err)
 	}
 	plantest.Must(verdict.Check(t.Context(), p))
-	if (&plan.Planner{Capacity: 1}).Release(p); p.graph != nil {
+	if (&plan.Planner{Capacity: 1}).Release(p); p.KeepsGraph() {
 		t.Error("a released plan keeps its graph")
 	}
 }
@@ -130,8 +135,8 @@ func TestSearchThatOutgrowsTheSharedProgramGoesOn(t *testing.T) {
 rule x < 447 ==> begin x := x + 1; end;
 rule begin y := (y + 1) % 448; end;
 invariant "inside" x + y <= 894;`
-	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * plan.sharedStates: checker.Safe, 1000: checker.Incomplete} {
-		p := plantest.WithOptions(grid, func(r *request.Request) { r.Headline, r.MaxStates = true, limit })
+	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * plan.SharedStates: checker.Safe, 1000: checker.Incomplete} {
+		p := plantest.PlanWith(grid, func(r *request.Request) { r.Headline, r.MaxStates = true, limit })
 		res := plantest.Must(verdict.Check(t.Context(), p)).Result
 		if shared := p.System == nil; res.Verdict != want || shared != (limit == 1000) || !shared && res.States != side*side {
 			t.Errorf("with the limit %d: %v after %d states, shared is %t", limit, res.Verdict, res.States, shared)

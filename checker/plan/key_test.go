@@ -38,7 +38,7 @@ func TestCommandAndKeys(t *testing.T) {
 		{request.Request{NoSymmetry: true}, "ttl --symmetry off", false, false},
 	} {
 		p := plan(c.req)
-		result, states := verdict.Key(p) == verdict.Key(base), p.SearchKey(request.StateSpace) == base.SearchKey(request.StateSpace)
+		result, states := verdict.Key(p) == verdict.Key(base), p.StateSpaceKey() == base.StateSpaceKey()
 		if p.Command() != c.command || result != c.sameResult || states != c.sameStates {
 			t.Errorf("%s: command %s, same result %t, same states %t", c.command, p.Command(), result, states)
 		}
@@ -58,12 +58,12 @@ func TestKeyHoldsTheProductsLimits(t *testing.T) {
 // Each pair configures the same model, but only one of the two may have a gap or a hidden violation.
 func TestKeyHoldsWhatAVerdictTakesOnTrust(t *testing.T) {
 	key := func(trusts request.Trust, keepsData bool) string {
-		return verdict.Key(plantest.WithOptions("zkqueue", verify.Faults("crash"), func(r *request.Request) { r.Trusts, r.MustKeepData = trusts, keepsData }))
+		return verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), func(r *request.Request) { r.Trusts, r.MustKeepData = trusts, keepsData }))
 	}
 	if key(request.TrustDefaults, true) == key(request.TrustDefaults, false) {
 		t.Error("a gate on data has the key of a plain check")
 	}
-	if verdict.Key(plantest.WithOptions("zkqueue", verify.Faults("crash"), verify.Param("clients", 2))) == key(0, false) {
+	if verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), verify.Param("clients", 2))) == key(0, false) {
 		t.Error("stated clients have the key of the default ones")
 	}
 }

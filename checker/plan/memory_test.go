@@ -7,17 +7,16 @@ import (
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 )
 
 func TestDefaultWorkersFitInMemory(t *testing.T) {
-	p, err := verdict.Plan(FromText("m.murphi", "var x: boolean; startstate begin x := false; end;"), request.Request{})
+	p, err := FromText("m.murphi", "var x: boolean; startstate begin x := false; end;").Plan(request.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(32))
 	for limits, want := range map[[2]int64]int{{1 << 30, 0}: 32, {64 << 20, 0}: 4, {1 << 20, 0}: 2, {1 << 20, 8}: 8} {
-		if got := p.Search(Within(request.Limits{Memory: limits[0], Workers: limits[1]})).options().Workers; got != want {
+		if got := p.search(within(request.Limits{Memory: limits[0], Workers: limits[1]})).options().Workers; got != want {
 			t.Errorf("memory and workers %v: got %d workers, want %d", limits, got, want)
 		}
 	}

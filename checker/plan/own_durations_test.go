@@ -7,7 +7,6 @@ import (
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -27,7 +26,7 @@ invariant "in-time" !(working & expired);
 `
 
 func TestTimedSearchesOfARowShareOnlyEqualResults(t *testing.T) {
-	cell := plantest.WithOptions(lateUnderDelay, verify.Faults("loss"), func(r *request.Request) { request.SetCell(r, true) })
+	cell := plantest.PlanWith(lateUnderDelay, verify.Faults("loss"), func(r *request.Request) { request.SetCell(r, true) })
 	var first *plan.Plan
 	for _, tt := range []struct {
 		faults, ttl string
@@ -43,31 +42,31 @@ func TestTimedSearchesOfARowShareOnlyEqualResults(t *testing.T) {
 		{"loss", "30s", 1, checker.Incomplete, true},
 		{"loss", "30s", 0, checker.Safe, false},
 	} {
-		timed := plantest.Must(plantest.Must(cell.SwitchFaults(tt.faults)).TimedForVerdict())
+		timed := plantest.Must(plantest.Must(cell.SwitchFaults(tt.faults)).InTime(false))
 		timed = plantest.Must(timed.Retime(map[string]string{"ttl": tt.ttl}))
-		timed.Varies = true
-		res := plantest.Must(verdict.PlanEngine{timed}.Run(t.Context(), plan.Settings{Limits: request.Limits{MaxStates: tt.maxStates}}))
-		if searched := timed.graph != nil; res.Verdict != tt.want || searched != tt.searches {
+		timed.SetVaries()
+		res := plantest.Must(timed.Run(t.Context(), plan.Settings{Limits: request.Limits{MaxStates: tt.maxStates}}))
+		if searched := timed.KeepsGraph(); res.Verdict != tt.want || searched != tt.searches {
 			t.Errorf("%+v: got %s, and searched is %t", tt, res.Verdict, searched)
 		}
 		res.Properties[0].Decision = checker.Violated // as a caller may
 		if first == nil {
 			first = timed
 		}
-		if timed.compiled != first.compiled {
+		if !timed.SharesProgram(first) {
 			t.Errorf("%+v: the program is compiled again", tt)
 		}
 	}
 
-	again := plantest.Must(verdict.PlanEngine{plantest.Must(cell.TimedForVerdict())}.Run(t.Context(), plan.Settings{}))
+	again := plantest.Must(plantest.Must(cell.InTime(false)).Run(t.Context(), plan.Settings{}))
 	if got := again.Properties[0].Decision; got != checker.Holds {
 		t.Errorf("a caller's change is in the shared result: %v", got)
 	}
 }
 
 func TestTimedSearchOfLimitedDepthIsNotShared(t *testing.T) {
-	cell := plantest.WithOptions(lateUnderDelay, verify.Faults("delay"), func(r *request.Request) { request.SetCell(r, true) })
-	timed := verdict.PlanEngine{plantest.Must(cell.TimedForVerdict())}
+	cell := plantest.PlanWith(lateUnderDelay, verify.Faults("delay"), func(r *request.Request) { request.SetCell(r, true) })
+	timed := plantest.Must(cell.InTime(false))
 	var shallow plan.Settings
 	shallow.MaxDepth = new(1)
 	if got := plantest.Must(timed.Run(t.Context(), shallow)).Verdict; got != checker.Incomplete {

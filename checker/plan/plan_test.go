@@ -10,7 +10,7 @@ import (
 )
 
 func TestChecksumCoversAddedInvariants(t *testing.T) {
-	plain := plantest.WithOptions(plantest.Counter)
+	plain := plantest.PlanWith(plantest.Counter)
 	added := plantest.Must(verdict.Plan(plain.Target, request.Request{Invariants: []string{"x < 2"}}))
 	if sum := plain.ModelChecksum(); sum != source.Checksum(plain.Model) || sum == added.ModelChecksum() {
 		t.Errorf("got %s without the invariant and %s with it", sum, added.ModelChecksum())

@@ -16,7 +16,7 @@ func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
 	target := plantest.Must(plan.Library("ttl"))
 	planner := plan.Planner{Capacity: 2}
 
-	var first *plan.family
+	var first *plan.Plan
 	for _, faults := range []string{"pause", "delay", "reap"} {
 		req := verify.NewRequest(verify.Faults(faults))
 		req.Params = map[string]string{"release": "blind"}
@@ -30,8 +30,8 @@ func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
 		}
 
 		var undone []*plan.Plan
-		for _, l := range cell.Relatives.lineages.Range {
-			if plans := l.(*plan.lineage).plans; len(plans) > 0 && plans[0].Settings.Params["release"] == "compare" {
+		for _, plans := range cell.Lineages() {
+			if len(plans) > 0 && plans[0].Settings.Params["release"] == "compare" {
 				undone = plans
 			}
 		}
@@ -39,9 +39,9 @@ func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
 			t.Fatalf("--faults %s: %d models without the flag, want 1", faults, len(undone))
 		}
 		if first == nil {
-			first = undone[0].Family
+			first = undone[0]
 		}
-		if undone[0].Family != first || len(first.programs) != 1 {
+		if !undone[0].SharesFamily(first) || first.FamilyPrograms() != 1 {
 			t.Errorf("--faults %s: the cell does not use the row's program", faults)
 		}
 		planner.Release(cell)

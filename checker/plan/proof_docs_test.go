@@ -82,7 +82,7 @@ func proofRow(t *testing.T, name string) string {
 		return row("unsupported", "")
 	}
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	if err := plan.Abstract(t.Context(), p, p.ProofOptions(request.Limits{}), res); err != nil {
+	if err := plan.Abstract(t.Context(), p, request.Limits{}, res); err != nil {
 		t.Fatal(err)
 	}
 	switch {

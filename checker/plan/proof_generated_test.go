@@ -26,7 +26,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 			continue
 		}
 		res := &checker.Result{Proof: &checker.Proof{}}
-		if err := plan.Abstract(t.Context(), p, p.ProofOptions(limits), res); err != nil {
+		if err := plan.Abstract(t.Context(), p, limits, res); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		if res.Verdict != checker.Safe {
@@ -34,7 +34,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 			continue
 		}
 		outcomes["proved"]++
-		if err := plan.Refute(t.Context(), p, p.ProofOptions(limits), res, 1, 6); err != nil || res.Verdict != checker.Safe {
+		if err := plan.Refute(t.Context(), p, limits, res, 1, 6); err != nil || res.Verdict != checker.Safe {
 			t.Fatalf("seed %d is proved, but %v with %d clients (error %v)", seed, res.Verdict, res.Proof.Clients, err)
 		}
 	}

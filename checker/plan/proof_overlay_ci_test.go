@@ -51,7 +51,7 @@ func TestRumurAgreesOnOverlays(t *testing.T) {
 			if err := q.Compile(); err != nil {
 				t.Fatal(err)
 			}
-			ours, err := engine.Check(t.Context(), q.System, q.Search(plan.Within(request.Limits{Workers: 1})).options())
+			ours, err := engine.Check(t.Context(), q.System, q.EngineOptions(request.Limits{Workers: 1}))
 			if err != nil || ours.Verdict == checker.Unsafe {
 				t.Fatalf("lockcheck: %+v, error %v", ours, err)
 			}

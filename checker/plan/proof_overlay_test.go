@@ -49,7 +49,7 @@ func behaviour(t *testing.T, p *plan.Plan, clients int, restated bool) (states, 
 	if err := q.Compile(); err != nil {
 		t.Fatal(err)
 	}
-	space, err := engine.Explore(t.Context(), q.System, q.Search(plan.Within(request.Limits{Workers: 1})).options(), 5_000_000)
+	space, err := engine.Explore(t.Context(), q.System, q.EngineOptions(request.Limits{Workers: 1}), 5_000_000)
 	if space == nil {
 		t.Fatalf("the search is incomplete: %v", err)
 	}
@@ -206,7 +206,7 @@ func TestOverlaysStayWithinTheirAssumptions(t *testing.T) {
 // requireNoProof runs the abstraction alone, without the searches that precede it.
 func requireNoProof(t *testing.T, p *plan.Plan) *checker.Limit {
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	if err := plan.Abstract(t.Context(), p, p.ProofOptions(request.Limits{}), res); err != nil || res.Verdict == checker.Safe {
+	if err := plan.Abstract(t.Context(), p, request.Limits{}, res); err != nil || res.Verdict == checker.Safe {
 		t.Fatalf("the abstraction gives %v, error %v", res.Verdict, err)
 	}
 	return res.Limit

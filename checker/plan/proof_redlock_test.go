@@ -140,7 +140,7 @@ func TestRedlockProofsAgreeWithThreeClients(t *testing.T) {
 		t.Run(faults, func(t *testing.T) {
 			p := redlockPlan(t, faults, "nodes=3")
 			proved := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-			if err := plan.Abstract(t.Context(), p, p.ProofOptions(request.Limits{}), proved); err != nil {
+			if err := plan.Abstract(t.Context(), p, request.Limits{}, proved); err != nil {
 				t.Fatal(err)
 			}
 

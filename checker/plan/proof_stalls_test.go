@@ -21,7 +21,7 @@ import (
 // forceProofWithoutStalls runs that proof alone, without the searches that precede it.
 func forceProofWithoutStalls(t *testing.T, p *plan.Plan, invariant string) *checker.Result {
 	t.Helper()
-	res, err := verdict.PlanEngine{p}.ProveWithoutStalls(t.Context(), []string{invariant}, plan.Within(request.Limits{MaxStates: 150_000}))
+	res, err := p.Run(t.Context(), plan.Settings{Method: plan.ProofWithoutStalls, Goals: []string{invariant}, Limits: request.Limits{MaxStates: 150_000}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func forceProofWithoutStalls(t *testing.T, p *plan.Plan, invariant string) *chec
 // lostData returns the invariants about lost data that a small search finds violated.
 func lostData(t *testing.T, p *plan.Plan) []string {
 	t.Helper()
-	res, err := p.Search(plan.Settings{Limits: request.Limits{MaxStates: 300_000}, NoTraces: true}).Run(t.Context())
+	res, err := p.Run(t.Context(), plan.Settings{Limits: request.Limits{MaxStates: 300_000}, NoTraces: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
@@ -106,7 +107,7 @@ func TestFairAgreesWithNaiveSearch(t *testing.T) {
 		if g, _ := interpreter.Explore(p.Model, interpreter.Options{Ranks: true}, 1000); starves(g) {
 			want = checker.Unsafe
 		}
-		if got := verdict_test.resultOf(t, text, verify.Fair()).Verdict; got != want {
+		if got := plantest.CheckWith(t, text, verify.Fair()).Result.Verdict; got != want {
 			t.Fatalf("seed %d: %v, want %v\n%s", seed, got, want, text)
 		}
 		verdicts[want]++

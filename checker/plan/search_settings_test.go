@@ -11,10 +11,10 @@ import (
 
 func TestUnreachedCover(t *testing.T) {
 	const model = plantest.Counter + `invariant "ok" x < 3; cover "never" x > 2;`
-	if r := plantest.Check(t, model); r.Result.Verdict == checker.Safe {
+	if r := plantest.CheckWith(t, model); r.Result.Verdict == checker.Safe {
 		t.Error("a plain model is SAFE with an unreached cover")
 	}
-	for _, r := range []*report.Report{plantest.Check(t, plantest.Header+model), plantest.Check(t, model, verify.Properties("ok"))} {
+	for _, r := range []*report.Report{plantest.CheckWith(t, plantest.Header+model), plantest.CheckWith(t, model, verify.Properties("ok"))} {
 		if r.Result.Verdict != checker.Safe {
 			t.Errorf("%s is %s", r.Model.Name, r.Result.Verdict)
 		}

@@ -193,7 +193,7 @@ func TestExactSearchGoesOnAfterACutShortcut(t *testing.T) {
 }
 
 func TestShortcutBudget(t *testing.T) {
-	if growing, ending := plan.shortcutBudget(1000, 100), plan.shortcutBudget(1000, 99); growing != 10_000 || ending != 250 {
+	if growing, ending := plan.ShortcutBudget(1000, 100), plan.ShortcutBudget(1000, 99); growing != 10_000 || ending != 250 {
 		t.Errorf("got %d and %d", growing, ending)
 	}
 }

@@ -31,7 +31,7 @@ func provedWithoutStalls(t *testing.T, p *plan.Plan) bool {
 			t.Error(err)
 		}
 	}
-	res, err := p.Search(plan.Within(request.Limits{MaxStates: 100_000})).RunWithoutStalls(t.Context(), invariants)
+	res, err := p.Run(t.Context(), plan.Settings{Method: plan.WithoutStalls, Goals: invariants, Limits: request.Limits{MaxStates: 100_000}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func provedWithoutStalls(t *testing.T, p *plan.Plan) bool {
 
 func violatesFirstProperty(t *testing.T, p *plan.Plan) bool {
 	t.Helper()
-	res, err := p.Search(plan.Settings{Limits: request.Limits{MaxStates: 200_000, Headline: true}, NoTraces: true}).Run(t.Context())
+	res, err := p.Run(t.Context(), plan.Settings{Limits: request.Limits{MaxStates: 200_000, Headline: true}, NoTraces: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -65,7 +65,7 @@ func fires(t *testing.T, target *plan.Target, kind string, params map[string]str
 		t.Fatal(err)
 	}
 	for states := int64(100); len(p.Settings.Faults) > 0; states *= 10 {
-		res, err := p.Search(plan.Within(request.Limits{MaxStates: states, Workers: 1})).Run(t.Context())
+		res, err := p.Run(t.Context(), plan.Settings{Limits: request.Limits{MaxStates: states, Workers: 1}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -86,7 +86,7 @@ func TestCopiedSpec(t *testing.T) {
 	if err := errors.Join(target.Err(), os.Remove(file)); err != nil {
 		t.Fatal(err)
 	}
-	got, want := plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(target, request.Request{})))), plantest.Check(t, "ttl")
+	got, want := plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(target, request.Request{})))), plantest.CheckWith(t, "ttl")
 	if !reflect.DeepEqual(got.Result, want.Result) || got.Model.SHA256 != want.Model.SHA256 {
 		t.Errorf("the copy gives %+v, the library %+v", got.Result, want.Result)
 	}

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/describe"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
@@ -15,23 +16,10 @@ import (
 	"lockcheck/specs"
 )
 
-const (
-	header  = "--! protocol mine \"Mine\"\n"
-	counter = "var x: 0..2; startstate begin x := 0; end; rule begin x := (x + 1) % 3; end;\n"
-)
-
-func plan(model string, options ...verify.Option) *plan.Plan {
-	return plantest.Must(verdict.Plan(plan.FromText("test.murphi", model), verify.NewRequest(options...)))
-}
-
-func check(t *testing.T, model string, options ...verify.Option) *report.Report {
-	return plantest.Must(verdict.Check(t.Context(), plan(model, options...)))
-}
-
 func TestNamesDecideNothing(t *testing.T) {
 	for name := range describe.Request(plantest.Must(verdict.Plan(plantest.Library("ttl"), request.Request{}))).Meanings {
-		for _, head := range []string{"", header} {
-			r := check(t, head+counter+`invariant "z" x < 2; invariant "`+name+`" x <= 1;`)
+		for _, head := range []string{"", plantest.Header} {
+			r := plantest.CheckWith(t, head+plantest.Counter+`invariant "z" x < 2; invariant "`+name+`" x <= 1;`)
 			if !r.Result.Violates(name) || r.Violation().Name != "z" || r.Meanings[name] != (report.Meaning{Says: "x <= 1", Expression: true}) {
 				t.Errorf("%s: properties %+v, meaning %v", name, r.Result.Properties, r.Meanings[name])
 			}
@@ -40,7 +28,7 @@ func TestNamesDecideNothing(t *testing.T) {
 }
 
 func TestPropertySelection(t *testing.T) {
-	const model = header + counter + `const ON: false; --! param on "a switch"
+	const model = plantest.Header + plantest.Counter + `const ON: false; --! param on "a switch"
 rule "Lose" --! fault loss
   true ==> begin x := 0; end;
 invariant "plain" x < 3;
@@ -58,7 +46,7 @@ invariant "lossy" x < 3; --! when-fault loss
 		{[]verify.Option{verify.Faults("none"), verify.Properties("all")}, "severe plain optional lossy", "switched"},
 		{[]verify.Option{verify.Properties("Optional", "severe"), verify.Invariant("x < 2")}, "invariant-1 optional severe", "plain switched lossy"},
 	} {
-		p := plan(model, c.options...)
+		p := plantest.PlanWith(model, c.options...)
 		var skipped []string
 		for _, s := range describe.Request(p).Skipped {
 			skipped = append(skipped, s.Name)
@@ -75,7 +63,7 @@ invariant "lossy" x < 3; --! when-fault loss
 }
 
 func TestTraceToCover(t *testing.T) {
-	r := check(t, counter+`invariant x < 1; cover "two" x = 2;`, func(r *request.Request) { r.Cover = "two" })
+	r := plantest.CheckWith(t, plantest.Counter+`invariant x < 1; cover "two" x = 2;`, func(r *request.Request) { r.Cover = "two" })
 	if q := r.Violation(); q == nil || q.Name != "two" || q.Depth != 2 {
 		t.Errorf("got %+v, want a trace of 2 steps", q)
 	}
@@ -83,8 +71,8 @@ func TestTraceToCover(t *testing.T) {
 
 func TestRequestedDeadlockIsChecked(t *testing.T) {
 	const noDeadlock = "no-deadlock"
-	const stuck = header + "var x: 0..1; startstate begin x := 0; end; rule x = 0 ==> begin x := 1; end;"
-	if r := check(t, stuck, verify.Properties(noDeadlock)); !r.Result.Violates(noDeadlock) {
+	const stuck = plantest.Header + "var x: 0..1; startstate begin x := 0; end; rule x = 0 ==> begin x := 1; end;"
+	if r := plantest.CheckWith(t, stuck, verify.Properties(noDeadlock)); !r.Result.Violates(noDeadlock) {
 		t.Errorf("a model that gets stuck is %s", r.Result.Verdict)
 	}
 	for _, off := range []verify.Option{verify.Timed(), func(r *request.Request) { r.Deadlock = new(checker.DeadlockOff) }} {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
 )
 
 func TestUnrequestedFlagLeavesItsNamesakesAlone(t *testing.T) {
@@ -20,12 +21,12 @@ func TestUnrequestedFlagLeavesItsNamesakesAlone(t *testing.T) {
 		invariant "in-order" !late; --! on-request when-several kind
 		`
 	for _, body := range []string{"mark(lost);", "alias late: lost do late := true; end;"} {
-		if res := check(t, fmt.Sprintf(model, body)).Result; res.Verdict != checker.Unsafe {
+		if res := plantest.CheckWith(t, fmt.Sprintf(model, body)).Result; res.Verdict != checker.Unsafe {
 			t.Errorf("%s: %v", body, res.Verdict)
 		}
 	}
 	failingCondition := strings.Replace(fmt.Sprintf(model, "if unset then late := true; end;"), "(var late: boolean); begin late := true;", "(); begin", 1)
-	if res := check(t, failingCondition).Result; res.Verdict != checker.Unsafe {
+	if res := plantest.CheckWith(t, failingCondition).Result; res.Verdict != checker.Unsafe {
 		t.Errorf("a condition that fails: %v", res.Verdict)
 	}
 }

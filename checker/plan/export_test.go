@@ -1,0 +1,42 @@
+package plan
+
+import (
+	"context"
+
+	"lockcheck/checker"
+	"lockcheck/checker/engine"
+	"lockcheck/checker/request"
+)
+
+// The parts that tests need beside package plantest, which imports this one.
+
+const SharedStates = sharedStates
+
+var (
+	ShortcutBudget   = shortcutBudget
+	WithProofClients = withProofClients
+)
+
+func Abstract(ctx context.Context, p *Plan, l request.Limits, res *checker.Result) error {
+	return abstract(ctx, p, p.proofOptions(l), res)
+}
+
+func Refute(ctx context.Context, p *Plan, l request.Limits, res *checker.Result, from, to int) error {
+	return refute(ctx, p, p.proofOptions(l), res, from, to)
+}
+
+func (p *Plan) EngineOptions(l request.Limits) engine.Options { return p.search(within(l)).options() }
+func (p *Plan) StateSpaceKey() string                         { return p.searchKey(request.StateSpace) }
+func (p *Plan) KeepsGraph() bool                              { return p.graph != nil }
+func (p *Plan) SharesFamily(q *Plan) bool                     { return p.family == q.family }
+func (p *Plan) SharesProgram(q *Plan) bool                    { return p.compiled == q.compiled }
+func (p *Plan) FamilyPrograms() int                           { return len(p.family.programs) }
+func (p *Plan) SetVaries()                                    { p.varies = true }
+
+// Lineages returns the plans whose models the relatives of p may adopt.
+func (p *Plan) Lineages() (all [][]*Plan) {
+	for _, l := range p.relatives.lineages.Range {
+		all = append(all, l.(*lineage).plans)
+	}
+	return all
+}
