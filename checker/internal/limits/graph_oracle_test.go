@@ -9,10 +9,11 @@ import (
 
 // Leaps may finish a search in its first level, for which a meter charges nothing else.
 func TestLeapsCountAgainstBudgets(t *testing.T) {
-	ctx := budget.WithBudget(t.Context(), 1000)
+	ctx := budget.Shared(t.Context(), 1000)
 	m := &meter{ctx: ctx, Left: 500}
 	m.observe(checker.Progress{LeapTransitions: 400})
-	if shared := budget.BudgetOf(ctx).Left; m.Left != 100 || shared != 1000-400/budget.TransitionsPerState || m.Stopped() {
+	transitionsPerState := budget.Of(1).Transitions()
+	if shared, _ := budget.Left(ctx); m.Left != 100 || shared != 1000-400/transitionsPerState || m.Stopped() {
 		t.Errorf("the meter has %d left, and the budget %d", m.Left, shared)
 	}
 	m.observe(checker.Progress{LeapTransitions: 101})

@@ -19,7 +19,7 @@ func productDefaults(t *testing.T, name string) *plan.Plan {
 	if diags.HasErrors() {
 		t.Fatal(diags)
 	}
-	return *plan.Plan{Config: &subject.Config{Entry: entry, Model: model, Settings: settings}}
+	return &plan.Plan{Config: subject.Config{Entry: entry, Model: model, Settings: settings}}
 }
 
 // ZooKeeper's servers grant at most 40s.

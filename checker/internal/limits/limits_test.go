@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 )
@@ -31,7 +32,7 @@ func only(kinds string, pairs ...string) *plan.Target {
 }
 
 // plan plans a timed check.
-func plan(target *plan.Target, faults string, words ...string) *plan.Plan {
+func planFor(target *plan.Target, faults string, words ...string) *plan.Plan {
 	return plantest.Plan(target, "timed faults="+faults+" "+strings.Join(words, " "))
 }
 
@@ -59,7 +60,7 @@ func figures(limits ...report.FaultLimit) (all []string) {
 }
 
 func TestTolerancesEqualTheClosedForm(t *testing.T) {
-	got := tolerances(t, plan(lease, ""))
+	got := tolerances(t, planFor(lease, ""))
 	equal(t, "limits", figures(got.Limits...), "[pause 3.999s..4s; delay 3.499s..3.5s; drift 66.66%..66.67%; "+
 		"pause 2.999s..3s partition; delay 2.499s..2.5s partition; drift 42.85%..42.86% partition; clock-jump 3.999s..4s;]")
 	equal(t, "survived, need a longer lease, fatal, undecided", [][]string{got.Survived, got.NeedLongerLease, got.Fatal, got.Undecided},
@@ -95,7 +96,7 @@ func TestShortestLease(t *testing.T) {
 		{"", []string{"work=10s"}, "[10.001s]", ""},
 		{"", []string{"work=9s"}, "[]", ""},
 	} {
-		got := tolerances(t, plan(target, c.faults, c.params...))
+		got := tolerances(t, planFor(target, c.faults, c.params...))
 		if r := got.Recommendation; r != nil && slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" }) {
 			t.Errorf("%v: the revised figures of a longer lease are worse: %+v", c.params, r.Figures)
 		}
@@ -115,16 +116,16 @@ func TestShortestLease(t *testing.T) {
 }
 
 func TestListedFaultsAccompanyEveryCheck(t *testing.T) {
-	got := tolerances(t, plan(only("pause delay"), "delay=1"))
+	got := tolerances(t, planFor(only("pause delay"), "delay=1"))
 	equal(t, "limits", figures(got.Limits[:2]...), "[pause 2.499s..2.5s; delay 3.499s..3.5s;]")
 	equal(t, "faults", []string{got.Limits[0].Faults, got.Limits[1].Faults}, "[ delay=1]")
 }
 
 func TestTakeover(t *testing.T) {
 	for want, p := range map[string]*plan.Plan{
-		"8s":    plan(only("crash"), "", "drift=25%"),
-		"never": plan(only("crash", "holds(c) ==> begin undefine", "holds(c) & phase[c] != crashed ==> begin undefine"), ""),
-		"":      plan(only("crash", "scalarset(2)", "scalarset(1)"), ""),
+		"8s":    planFor(only("crash"), "", "drift=25%"),
+		"never": planFor(only("crash", "holds(c) ==> begin undefine", "holds(c) & phase[c] != crashed ==> begin undefine"), ""),
+		"":      planFor(only("crash", "scalarset(2)", "scalarset(1)"), ""),
 	} {
 		equal(t, "takeover", tolerances(t, p).Takeover, want)
 	}
@@ -147,7 +148,7 @@ func TestMargin(t *testing.T) {
 		{"pause", []string{"work=9.99s"}, "[pause 0s 1ms 0s true]"},
 		{"pause=1", []string{"work=10s"}, "[pause  0s  false]"},
 	} {
-		p := plan(lease, c.faults, c.params...)
+		p := planFor(lease, c.faults, c.params...)
 		r, err := verdict.Search(t.Context(), p)
 		if err == nil {
 			err = advice.AddMargin(t.Context(), p, r)
@@ -171,12 +172,12 @@ func TestLimitsBesideAVerdict(t *testing.T) {
 		}
 		return r
 	}
-	if r := complete(plan(lease, "partition=1")); r.Margin != nil || r.Single != nil || r.Work == nil {
+	if r := complete(planFor(lease, "partition=1")); r.Margin != nil || r.Single != nil || r.Work == nil {
 		t.Errorf("a SAFE without a pause has the margin %v, the single limit %v and the work limit %v", r.Margin, r.Single, r.Work)
 	} else {
 		equal(t, "work", figures(*r.Work), "[work 8.999s..9s;]")
 	}
-	if r := complete(plan(lease, "pause", "work=9.99s")); r.Work != nil || r.Single == nil {
+	if r := complete(planFor(lease, "pause", "work=9.99s")); r.Work != nil || r.Single == nil {
 		t.Errorf("pauses that add up have the single limit %v and the work limit %v", r.Single, r.Work)
 	} else {
 		equal(t, "one pause", figures(*r.Single), "[pause 9ms..10ms;]")
@@ -204,7 +205,7 @@ func TestThreshold(t *testing.T) {
 		{tied(), advice.Range{Flag: "work", From: "0s", To: "2s", Step: "1s"}, "[unclear 1s 0s [{0s 0s unsafe} {1s 2s safe}] []]"},
 		{edited("TTL 10s", "TTL 4s+WORK/2"), advice.Range{Flag: "work", From: "0s", To: "8s", Step: "1s"}, "[unclear 5s 6s [{0s 5s safe} {6s 8s unsafe}] []]"},
 	} {
-		got, err := advice.Threshold(t.Context(), plan(c.target, "pause=1"), c.Range)
+		got, err := advice.Threshold(t.Context(), planFor(c.target, "pause=1"), c.Range)
 		if err != nil {
 			t.Fatal(c.Range, err)
 		}
@@ -217,7 +218,7 @@ func TestThreshold(t *testing.T) {
 }
 
 func TestThresholdOfADurationThatHelps(t *testing.T) {
-	p := plan(edited("TTL/(1 - DRIFT)]", "inf)"), "pause=1")
+	p := planFor(edited("TTL/(1 - DRIFT)]", "inf)"), "pause=1")
 	for r, want := range map[advice.Range]string{
 		{Flag: "ttl"}:                        "[helps [{1s 7s unsafe} {7.001s 1h safe}] [0s 999ms 1h0m0.001s 24h]]",
 		{Flag: "ttl", To: "5s", Step: "1s"}:  "[helps [{1s 5s unsafe}] [0s 0s]]",
@@ -236,7 +237,7 @@ func TestThresholdOfADurationThatHelps(t *testing.T) {
 }
 
 func TestInvalidRanges(t *testing.T) {
-	p := plan(tied(), "pause=1", "travel=1s")
+	p := planFor(tied(), "pause=1", "travel=1s")
 	for r, want := range map[advice.Range]string{
 		{}:                                    "needs a duration",
 		{Flag: "travel"}:                      "cannot also be set",
@@ -283,7 +284,7 @@ func TestEveryCellOfAMap(t *testing.T) {
 		{tied(), "work=0s..2s:3", "max-pause=1s..2s:2", false, func(x, _ float64) bool { return x > 0 }},
 	} {
 		checked := 0
-		m, err := advice.Map(t.Context(), plan(c.target, "pause=1"), advice.Grid{X: c.x, Y: c.y, Traces: true, OnCell: func(int, int, string) { checked++ }})
+		m, err := advice.Map(t.Context(), planFor(c.target, "pause=1"), advice.Grid{X: c.x, Y: c.y, Traces: true, OnCell: func(int, int, string) { checked++ }})
 		if err != nil || m.Limit != nil || m.Border != c.border || checked == 0 || m.Checks == 0 {
 			t.Fatalf("%s by %s: error %v, %d cells checked in %+v", c.x, c.y, err, checked, m)
 		}
@@ -314,7 +315,7 @@ func TestAxesKeepTheirEndsAndRoundTheRest(t *testing.T) {
 		"drift=0%..10%:4":      "[0% 3.3% 6.7% 10%]",
 		"max-delay=1s..1.2s:2": "[1s 1.2s]",
 	} {
-		m, err := advice.Map(t.Context(), plan(lease, "pause=1"), advice.Grid{X: axis, Y: "max-pause=0s..1s:2"})
+		m, err := advice.Map(t.Context(), planFor(lease, "pause=1"), advice.Grid{X: axis, Y: "max-pause=0s..1s:2"})
 		if err != nil {
 			t.Fatal(axis, err)
 		}
@@ -325,7 +326,7 @@ func TestAxesKeepTheirEndsAndRoundTheRest(t *testing.T) {
 func TestInterruptionClaimsNothing(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	p := plan(edited(), "pause=1")
+	p := planFor(edited(), "pause=1")
 	if got, err := advice.Threshold(ctx, p, advice.Range{Flag: "max-pause"}); err != nil || got.Limit == nil || got.Stretches != nil {
 		t.Errorf("threshold: error %v in %+v", err, got)
 	}

@@ -43,7 +43,7 @@ func TestMarginIsThatOfAJumpOnlyIfNoPauseIsToBlame(t *testing.T) {
 		{"pause=1,clock-jump=1", "max-jump=5s", "[clock-jump 3s]"},
 		{"pause=1,clock-jump=1", "max-jump=2s max-pause=2s", "[pause 2s]"},
 	} {
-		m := marginOf(t, plan(target, c.faults, c.words))
+		m := marginOf(t, planFor(target, c.faults, c.words))
 		equal(t, c.faults+" "+c.words, []string{m.Fault, m.FirstUnsafe}, c.want)
 	}
 }

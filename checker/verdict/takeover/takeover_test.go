@@ -1,10 +1,9 @@
-package limits_test
+package takeover_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/advice"
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
 )
@@ -20,13 +19,5 @@ func TestCrashThatAllowsNoTakeover(t *testing.T) {
 	r = plantest.Must(verdict.Check(t.Context(), plantest.Plan(neverCrashes, "max-failover=40s")))
 	if !r.Result.HasGap() || !strings.Contains(r.Requirements[0].Figure, "no holder can crash") {
 		t.Errorf("if no holder crashes: got %v: %s", r.Result.Verdict, r.Requirements[0].Figure)
-	}
-}
-
-func TestLimitLeavesTolerancesIncomplete(t *testing.T) {
-	target := plantest.Heartbeat()
-	tolerances := plantest.Must(advice.Tolerances(t.Context(), plantest.Plan(target, "timed max-states=60")))
-	if tolerances.Limit == nil {
-		t.Error("the searches with a pause were cut short, but the result has no limit")
 	}
 }

@@ -1,4 +1,4 @@
-package limits_test
+package takeover_test
 
 import (
 	"testing"
