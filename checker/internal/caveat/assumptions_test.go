@@ -9,6 +9,10 @@ import (
 	"lockcheck/specs"
 )
 
+const overrunningWork = `type hold_t: enum { fits, overruns };
+const HOLD: fits;  --! param hold "how long the work takes"
+rule "Overrun" HOLD = overruns ==> begin held := false; end;`
+
 func assumes(assumption specs.Assumption) trait {
 	return sets(func(f fake) { f.Entry.Assumes = assumption })
 }
@@ -99,7 +103,7 @@ func TestMainAssumptionHasAKindAndATopic(t *testing.T) {
 		"restriction": assumes(specs.Assumption{That: "so", IsRestriction: true}),
 		"instead":     assumes(specs.Assumption{That: "so", Instead: ifFenced}),
 		"model":       adds(`--! assumes-untimed "in time"`),
-		"may-overrun": overrunTraits["may-overrun"],
+		"may-overrun": adds(overrunningWork),
 		"product":     sets(func(f fake) { f.Entry.Base, f.Entry.Params = "ttl", map[string]string{"guard": "none"} }),
 	}
 	mainOf := func(f fake) main {

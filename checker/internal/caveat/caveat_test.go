@@ -7,25 +7,13 @@ import (
 
 	"lockcheck/checker/describe"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
-var plan, edited, library = plantest.Plan, plantest.Text, plantest.Library
-
-// says wants each text among the verdict, caveats and notes, or with a leading "!" wants it absent.
-func says(t *testing.T, target *plan.Target, words string, wanted ...string) {
-	t.Helper()
-	r := plantest.Must(verdict.Check(t.Context(), plan(target, words)))
-	got := fmt.Sprintf("(%v) mark(%s) %q %q %q", r.Result.Verdict, r.Qualifier, r.CaveatList, r.Notes, r.Assumptions)
-	got = strings.ReplaceAll(got, `\"`, `"`)
-	for _, want := range wanted {
-		if text, absent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == absent {
-			t.Errorf("%s: want %q in %s", words, want, got)
-		}
-	}
-}
+var says, edited, library = plantest.Says, plantest.Text, plantest.Library
 
 const small = `--! protocol small "Small"
 --! leaves-out "lost responses"
@@ -113,7 +101,7 @@ func TestAssumptionsEndWhereTheRequestLiftsThem(t *testing.T) {
 }
 
 func TestScopeDescribesTheRequest(t *testing.T) {
-	scope := func(name, words string) *report.Report { return describe.Request(plan(library(name), words)) }
+	scope := func(name, words string) *report.Report { return describe.Request(plantest.Plan(library(name), words)) }
 	if c := scope("ttl-fencing", "").Config; c.Timing != "any" || !c.Unbounded || c.Durations != nil {
 		t.Errorf("untimed: %+v", c)
 	}

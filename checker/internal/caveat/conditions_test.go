@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
@@ -161,7 +162,7 @@ func TestSafePartHasTheConditionsOfItsFaults(t *testing.T) {
 		{"zkqueue-fencing", "restart", "the ensemble keeps its data"},
 		{"ttl", "crash", "finishes within the lease"},
 	} {
-		p := plan(library(c.lock), "faults=none")
+		p := plantest.Plan(library(c.lock), "faults=none")
 		config := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
 		r := &report.Report{}
 		caveat.AddConditionsOfSafePart(config, r, c.fault)

@@ -3,7 +3,6 @@ package caveat
 import (
 	"testing"
 
-	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 )
 
@@ -69,7 +68,7 @@ func TestSlowMessagesNeedUnlimitedDelays(t *testing.T) {
 		"faults=pause,delay write-timeout=1s": report.AllDurations,
 	}}.run(t)
 
-	worstFaults := func(f fake) string { return plan.WorstTiming(f.Config).Faults }
+	worstFaults := func(f fake) string { return WorstFaults(f.Config) }
 	table[string]{timingTraits, "timed timeout", worstFaults, map[string]string{
 		"":                 "pause",
 		"faults=crash=1":   "pause,crash",

@@ -91,7 +91,7 @@ func TestDefaultDurationsAreThoseWithoutASource(t *testing.T) {
 		{specs.Entry{Durations: map[string]string{"work": "ttl/2"}}, "pause=1s ttl=5s drift=1%", ""},
 	} {
 		got := ""
-		for _, x := range plantest.Must(verdict.Check(t.Context(), plan(listed(c.Entry, timed), c.words))).CaveatList.Of(report.CaveatAssumed) {
+		for _, x := range plantest.Must(verdict.Check(t.Context(), plantest.Plan(listed(c.Entry, timed), c.words))).CaveatList.Of(report.CaveatAssumed) {
 			got += x.Brief
 		}
 		plantest.Equal(t, c.words, got, c.want)
@@ -104,7 +104,7 @@ func TestWorkIsNotCalledInstantIfAnotherDurationBoundsTheJob(t *testing.T) {
 	m := listed(specs.Entry{}, timed,
 		"--! duration DRIFT", "--! duration HOLD 1s \"the job\" role work\n--! duration DRIFT",
 		"WORK + MAX_PAUSE", "WORK + HOLD + MAX_PAUSE")
-	r := plantest.Must(verdict.Check(t.Context(), plan(m, "pause=1s ttl=5s drift=1% hold=2s")))
+	r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(m, "pause=1s ttl=5s drift=1% hold=2s")))
 	plantest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "the client's other steps take no time (--work)")
 }
 
@@ -116,7 +116,7 @@ func TestSelectedPropertiesStateTheirAssumption(t *testing.T) {
 
 func TestIgnoredSettingsOfAProduct(t *testing.T) {
 	ignored := func(product, words string, change func(*subject.Config)) string {
-		p := plan(library(product), words)
+		p := plantest.Plan(library(product), words)
 		c := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Library: true, Entry: *p.Target.Entry}
 		c.Request.Params = nil
 		change(c)
@@ -147,14 +147,14 @@ func TestIgnoredSettingsOfAProduct(t *testing.T) {
 
 func TestLeftOutTextConcernsTheFaultsThatItNames(t *testing.T) {
 	for text, want := range map[string]string{"Frozen machines": "[freeze]", "fencing by a lost token": "[loss fencing]", "glossy paint": "[]", "slow disks": "[crash]"} {
-		kinds := subject.Concerns(plan(edited(small), "").Model, text)
+		kinds := subject.Concerns(plantest.Plan(edited(small), "").Model, text)
 		plantest.Equal(t, text, slices.Compact(kinds), want)
 	}
 	says(t, edited(small, "lost responses", "the weather"), "faults=none", "leaves out the weather.")
 }
 
 func TestFiguresHaveNoCaveatAboutAFatalFaultOrAVariedDuration(t *testing.T) {
-	p := plan(listed(specs.Entry{}, timed), "timed faults=all")
+	p := plantest.Plan(listed(specs.Entry{}, timed), "timed faults=all")
 	c, r := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Library: true}, &report.Report{}
 	caveat.ApplyToFigures(t.Context(), c, r, []string{"loss"}, []string{"crash"}, "max-pause", "drift")
 	plantest.Equal(t, "caveats", r.Caveats,
@@ -165,13 +165,13 @@ func TestFiguresHaveNoCaveatAboutAFatalFaultOrAVariedDuration(t *testing.T) {
 func TestScopeOfRoundsTokensAndClocks(t *testing.T) {
 	tokens := edited(specs.HeartbeatStarter, "  TOP: 7;", "  ROUNDS: 0;  --! param rounds 0..2 \"acquisitions\"\n  TOP: 7;")
 	for words, want := range map[string]string{"rounds=0": "[ true]", "rounds=2": "[2 false]"} {
-		c := describe.Request(plan(tokens, words)).Config
+		c := describe.Request(plantest.Plan(tokens, words)).Config
 		plantest.Equal(t, words, []any{c.Rounds, c.Unbounded}, want)
 	}
-	if c := describe.Request(plan(edited(small), "")).Config; c.Unbounded || c.Timing != "" {
+	if c := describe.Request(plantest.Plan(edited(small), "")).Config; c.Unbounded || c.Timing != "" {
 		t.Errorf("a model without tokens or timers: %+v", c)
 	}
-	for _, d := range describe.Request(plan(edited(timed, " + MAX_PAUSE", ""), "timed")).Config.Durations {
+	for _, d := range describe.Request(plantest.Plan(edited(timed, " + MAX_PAUSE", ""), "timed")).Config.Durations {
 		if d.Idle != (d.Flag == "max-pause") {
 			t.Errorf("%+v", d)
 		}
@@ -187,7 +187,7 @@ func TestScopeOfRoundsTokensAndClocks(t *testing.T) {
 func TestRenewalAndJobOfALease(t *testing.T) {
 	renewed := edited(timed, "--! duration WORK", "--! duration RENEW 2s \"the interval\"\n--! duration WORK", "[WORK, ", "[WORK, RENEW + ")
 	for target, want := range map[*plan.Target]string{edited(timed): "[10s  10s]", renewed: "[10s 2s ]"} {
-		p := plan(target, "timed faults=none work=10s")
+		p := plantest.Plan(target, "timed faults=none work=10s")
 		r := caveat.Renewal(&subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties})
 		plantest.Equal(t, "lease, interval and what the job outlasts", []string{r.Lease, r.Every, describe.Request(p).Job.Outlasts}, want)
 	}
@@ -216,7 +216,7 @@ cover "is served"  --! leads-to served
 func TestInterruptedSearchForMistakesIsAWarning(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	p := plan(edited(specs.HeartbeatStarter), "faults=pause guard=fencing")
+	p := plantest.Plan(edited(specs.HeartbeatStarter), "faults=pause guard=fencing")
 	c, r := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Properties: p.Properties, Ranks: p.Ranks}, &report.Report{}
 	for range 2 { // it is added once
 		caveat.AddWarnings(ctx, c, r)
@@ -228,7 +228,7 @@ func TestInterruptedSearchForMistakesIsAWarning(t *testing.T) {
 
 func TestRunTimeErrorBehindFiguresNamesItsLine(t *testing.T) {
 	for body, want := range map[string]bool{"down[c] := 1 / (down[c] ? 0 : 1) = 1;": true, `assert !down[c] "up";`: false, "": false} {
-		p, figures := plan(edited(small, "down[c] := false;", body), "faults=crash"), &report.Report{}
+		p, figures := plantest.Plan(edited(small, "down[c] := false;", body), "faults=crash"), &report.Report{}
 		got := caveat.AddRunTimeError(&subject.Config{File: "m.murphi"}, figures, plantest.Must(verdict.Check(t.Context(), p)).Result)
 		if got != want || strings.Contains(fmt.Sprint(figures.Caveats), "(line 16)") != want {
 			t.Errorf("%s: got %t with %q", body, got, figures.Caveats)
@@ -265,7 +265,7 @@ func TestVacuityCountsOnlyWhatCouldHappen(t *testing.T) {
 
 func TestIgnoredSettingIsNotShownBesideACounterexample(t *testing.T) {
 	for invariant, want := range map[string]bool{"down[c] -> exists d: client do down[d] end": true, "!down[c]": false} {
-		r := plantest.Must(verdict.Check(t.Context(), plan(edited(small, "down[c] -> exists d: client do down[d] end", invariant), "faults=crash spare=true")))
+		r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(edited(small, "down[c] -> exists d: client do down[d] end", invariant), "faults=crash spare=true")))
 		if len(r.CaveatList.Of(report.CaveatIgnored)) != 1 || strings.Contains(fmt.Sprint(r.Caveats), "no effect") != want {
 			t.Errorf("%v: %q of %q", r.Result.Verdict, r.Caveats, r.CaveatList)
 		}
@@ -274,9 +274,9 @@ func TestIgnoredSettingIsNotShownBesideACounterexample(t *testing.T) {
 
 func TestScopeExplainsTheModel(t *testing.T) {
 	m := edited(small, "var down", "var line: 0..1;  --! role queue\n  down", `cover "danger"`, "--! means \"all is well\"\ninvariant \"told\" true;\ncover \"danger\"")
-	r := describe.Request(plan(m, "faults=crash clients=3"))
+	r := describe.Request(plantest.Plan(m, "faults=crash clients=3"))
 	plantest.Equal(t, "scope", []any{r.Queue, r.Assumptions, r.Meanings["sane"].Expression, r.Meanings["told"].Expression}, "[line [three only] true false]")
-	p := plan(edited(small), "")
+	p := plantest.Plan(edited(small), "")
 	if r := caveat.Renewal(&subject.Config{Model: p.Model, Settings: p.Settings}); r != nil {
 		t.Errorf("a model without a lease renews it: %v", r)
 	}

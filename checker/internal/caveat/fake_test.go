@@ -57,7 +57,7 @@ invariant "no-stale-write" held | !held;
 
 // A fake is a check of the outline with a result, for which no search has run.
 type fake struct {
-	Check
+	check
 	res *checker.Result
 }
 
@@ -95,7 +95,7 @@ func newFake(t *testing.T, own traits, words string) fake {
 	known := maps.Clone(commonTraits)
 	maps.Copy(known, own)
 
-	config := &subject.Config{Name: "outline", File: "outline.murphi", Cache: new(sync.Map)}
+	config := &subject.Config{Name: "outline", File: "outline.murphi", Memo: new(sync.Map)}
 	config.Request.Params = map[string]string{}
 	config.Request.Faults = "none"
 	f := fake{check{config}, &checker.Result{Verdict: checker.Safe}}

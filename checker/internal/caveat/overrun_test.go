@@ -1,52 +1,39 @@
-package caveat_test
+package caveat
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
-	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/verdict"
-	"lockcheck/model/effort"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/specs"
 )
 
-const inLease = "the work finishes within the lease"
-
-func TestWorkIsAssumedToFitExactlyWhereAnOverrunDoesHarm(t *testing.T) {
-	says(t, library("ttl"), "guard=reject-lower faults=crash", "(safe)", "!"+inLease)
-	says(t, library("ttl"), "faults=crash", "(safe)", inLease)
-	says(t, library("ttl-fencing"), "faults=crash", "(safe)", "!"+inLease)
-	for _, harm := range []string{"workload=rmw", "release=blind", "token=second-command"} {
-		says(t, library("ttl"), "guard=reject-lower faults=crash "+harm, "(safe)", inLease)
-		says(t, library("ttl-fencing"), "faults=crash "+harm, "(safe)", inLease, "--hold overruns")
+func TestEffectOfAnOverrunAddsOrRemovesTheConditionAboutWork(t *testing.T) {
+	own := traits{
+		"harmless": sets(func(f fake) { f.Overrun = subject.OverrunHarmless }),
+		"breaks":   sets(func(f fake) { f.Overrun = subject.OverrunBreaks }),
+		"stated":   assumes(specs.Assumption{That: "the work fits", Unless: map[string]string{HoldFlag: HoldOverruns}}),
+		"other":    assumes(specs.Assumption{That: "all is well"}),
+		"ttl":      sets(func(f fake) { f.Entry.Spec = "ttl.murphi" }),
 	}
-}
-
-func TestConditionAboutRenewalsStays(t *testing.T) {
-	says(t, library("ttl"), "guard=reject-lower faults=crash renewal=checked", "renewals come in time")
-}
-
-func TestUndecidedOverrunChangesNoAssumption(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
-
-	// The search with overrunning work has only two clients, which says nothing about more.
-	p := plan(library("ttl"), "guard=reject-lower faults=crash clients=any")
-	r := plantest.Must(verdict.Check(t.Context(), p))
-	if r.Result.Proof == nil || !strings.Contains(strings.Join(r.Caveats, " "), inLease) {
-		t.Errorf("for any number of clients: %q", r.Caveats)
-	}
-
-	// This one exceeds its budget.
-	says(t, library("ttl"), "guard=reject-lower clients=4", "(safe)", inLease)
-}
-
-func TestExplanationAssumesThatTheWorkFitsOnlyIfARowRestsOnIt(t *testing.T) {
-	for words, want := range map[string]bool{"workload=rmw": true, "workload=write": false} {
-		p := plan(plantest.Product("ttl-fencing", "pause", "crash"), words)
-		conditions := plantest.Must(advice.Explain(t.Context(), p)).Report.Conditions()
-		if strings.Contains(fmt.Sprint(conditions), inLease) != want {
-			t.Errorf("%s: got %v", words, conditions)
+	conditions := func(f fake) string {
+		var texts []string
+		for _, condition := range asConditions(f.withWorkAssumption(f.mainAssumption())) {
+			texts = append(texts, fmt.Sprint(condition.BoundsWork, " ", condition.Text))
 		}
+		return joined(texts)
 	}
+	const stated, added = "true the work fits", "true the work finishes within the lease"
+	table[string]{own, "", conditions, map[string]string{
+		"library ttl":                  "",
+		"library ttl stated":           stated,
+		"library ttl stated breaks":    stated,
+		"library stated harmless":      "",
+		"library other harmless":       "false all is well",
+		"stated harmless renewed":      stated,
+		"stated harmless no-lease":     stated,
+		"library ttl other breaks":     added + "; false all is well",
+		"copy breaks":                  added,
+		"library breaks file:unlisted": "",
+	}}.run(t)
 }

@@ -1,4 +1,4 @@
-package verdict_test
+package assumption_test
 
 import (
 	"errors"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -36,10 +37,10 @@ func TestClockJumpKeepsAStandingSkew(t *testing.T) {
 		"[TTL - MAX_SKEW, inf)", "[EARLIEST, inf)",
 		"\tvar phase", "--! duration EARLIEST TTL - MAX_SKEW \"the earliest expiry\"\nvar phase")
 	for _, model := range []string{skewedLease, byFormula.Replace(skewedLease)} {
-		if res := resultOf(t, model, verify.ClockJump(1500*time.Millisecond)); res.Verdict != checker.Unsafe {
+		if res := plantest.CheckWith(t, model, verify.ClockJump(1500*time.Millisecond)).Result; res.Verdict != checker.Unsafe {
 			t.Errorf("the jump has lowered the skew: %v", res.Verdict)
 		}
-		if res := resultOf(t, model, verify.ClockJump(3*time.Second), verify.Param("max-skew", "0s")); res.Verdict != checker.Safe {
+		if res := plantest.CheckWith(t, model, verify.ClockJump(3*time.Second), verify.Param("max-skew", "0s")).Result; res.Verdict != checker.Safe {
 			t.Errorf("the jump has raised the skew: %v", res.Verdict)
 		}
 	}

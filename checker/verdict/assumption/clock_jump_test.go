@@ -1,4 +1,4 @@
-package verdict_test
+package assumption_test
 
 import (
 	"strings"
@@ -40,8 +40,8 @@ func TestJumpThatIsTooSmallIsTestedButOneThatCannotOccurIsNot(t *testing.T) {
 		{strings.Replace(lateJump, "round = 600", "lost", 1), "--clock-jump 1s", "untested: the fault clock-jump never occurs", ""},
 		{neverJumps, "--faults clock-jump", "untested: the fault clock-jump never occurs", ""},
 	} {
-		r := plantest.Check(t, c.model, asked(c.flags))
-		if got := outcomeOf(r.Result); !strings.HasPrefix(got, c.want) || r.HarmlessJump != c.harmless {
+		r := plantest.CheckWith(t, c.model, plantest.Flags(c.flags))
+		if got := plantest.Outcome(r.Result); !strings.HasPrefix(got, c.want) || r.HarmlessJump != c.harmless {
 			t.Errorf("row %d: got %q with the harmless jump %q, want %q", i, got, r.HarmlessJump, c.want)
 		}
 	}
