@@ -8,7 +8,6 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/internal/sweep"
-	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -77,7 +76,7 @@ func TestDeclarationDecidesATakeoverWithoutASearch(t *testing.T) {
 		{"waits: [{within: 0s, plus: query}]", "1h", sweep.Unsafe},
 	} {
 		lock := declaring(t, c.takeover, "faults=clock-jump max-jump=5s")
-		got := NewSurvey(t.Context(), *plan.Plan{Config: lock}).FailsOver(noError(TakeoverOf(lock)), durationOrZero(c.within))
+		got := NewSurvey(t.Context(), faked(lock)).FailsOver(noError(TakeoverOf(lock)), durationOrZero(c.within))
 		expect(t, c.takeover+" within "+c.within, got, c.want.String())
 	}
 }
@@ -113,18 +112,22 @@ func TestLockWithoutLoopsHasOnlyATakeoverTime(t *testing.T) {
 }
 
 func TestSurveyWithoutACheckDecidesNothing(t *testing.T) {
-	runner := &fakeRunner{broken: true}
 	lock := catalogued(t, "etcd-go", "")
 	p := noError(ProductOf(lock))
-	survey := NewSurvey(t.Context(), *plan.Plan{Config: lock, Runner: runner})
+	check := faked(lock)
+	check.Request.MaxStates = -1 // no loop can be planned with that
+	survey := NewSurvey(t.Context(), check)
 	expect(t, "outage", survey.Outlasts(p, time.Second, report.OutageFail), sweep.Open.String())
+
+	check.Request.MaxStates = 0 // so a second attempt would succeed
 	expect(t, "takeover", survey.FailsOver(p, 0), sweep.Open.String())
 
 	a := survey.Figures(p)
 	expect(t, "figures", []any{a.Failing.Undecided, waitsText(a), a.Claim.Command}, "[true [exit] 0s; [kill machine] unknown ]")
 	expect(t, "assumptions", a.Assumptions, "[the client uses gRPC's default backoff]")
 	limit, err := survey.Outcome()
-	expect(t, "limit, error and attempts", []any{limit, err, len(runner.changes)}, "[<nil> no check can be derived 1]")
+	expect(t, "limit", limit, "<nil>")
+	expectError(t, "error", err, "negative")
 }
 
 func TestSurveyNamesWhatLeftItUndecided(t *testing.T) {

@@ -2,9 +2,8 @@ package availability
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"path"
+	"io/fs"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -12,15 +11,12 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"lockcheck/checker"
-	"lockcheck/checker/engine"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/timed"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
-	"lockcheck/model/vm"
 	"lockcheck/specs"
 )
 
@@ -125,59 +121,40 @@ func applyWords(t *testing.T, c *subject.Config, words string) *subject.Config {
 	return c
 }
 
-// A fakeRunner derives the real loop models for a survey, but its searches give a fixed verdict.
-type fakeRunner struct {
-	plan.Runner
-	verdict checker.Verdict
-	broken  bool // it derives no check
-
-	changes []plan.Change // all that it was asked for
-	effort  plan.Effort   // of the last search
+// faked returns a plan with the facts of a lock. It derives the real loop models, but is not searched itself.
+func faked(c *subject.Config) *plan.Plan {
+	target := plan.FromText("timers.murphi", timersModel)
+	target.Argument = "LOCK"
+	p := noError(target.Plan(request.Request{Timed: true, Faults: "none"}))
+	p.Config, p.Typed = *c, c.Request
+	return p
 }
 
-var errNoCheck = errors.New("no check can be derived")
-
-// A fakeLoop is a check that a [fakeRunner] has derived.
-type fakeLoop struct {
-	*fakeRunner
-	change  plan.Change
-	program *vm.Program
+// loopEngine gives each search of a loop a fixed verdict. The figures of a survey come from its zone graph,
+// so they stay real.
+type loopEngine struct {
+	verdict  checker.Verdict
+	searched []*plan.Plan
+	settings plan.Settings // of the last search
 }
 
-func faked(c *subject.Config) *plan.Plan { return *plan.Plan{Config: c, Runner: &fakeRunner{}} }
+func (e *loopEngine) Run(_ context.Context, loop *plan.Plan, s plan.Settings) (*checker.Result, error) {
+	e.searched = append(e.searched, loop)
+	e.settings = s
+	return &checker.Result{Verdict: e.verdict}, nil
+}
 
-func (f *fakeRunner) With(change plan.Change) (*plan.Plan, error) {
-	f.changes = append(f.changes, change)
-	if f.broken {
-		return nil, errNoCheck
+// scriptLoops replaces the engine of every loop until the test ends. All plans share the targets of the
+// loops, so that test must not be parallel.
+func scriptLoops(t *testing.T, verdict checker.Verdict) *loopEngine {
+	engine := &loopEngine{verdict: verdict}
+	lock := faked(&subject.Config{})
+	for _, file := range noError(fs.Glob(specs.Loops(), "loop/*.murphi")) {
+		target := noError(lock.With(plan.Change{Loop: file})).Target
+		target.Engine = engine
+		t.Cleanup(func() { target.Engine = nil })
 	}
-	model, _ := murphi.Load(specs.Loops(), change.Loop)
-	faults := noError(murphi.ParseFaultsFor(model, change.Faults))
-	program, diags := vm.Load(specs.Loops(), change.Loop, vm.Options{Params: change.Durations, Faults: faults, Properties: change.Properties, Bounded: true})
-	if diags.HasErrors() {
-		return nil, diags.Err()
-	}
-	config := &subject.Config{Library: true, Model: program.Tree, Settings: program.Settings}
-	return *plan.Plan{Config: config, Runner: fakeLoop{f, change, program}}, nil
-}
-
-func (f *fakeRunner) Search(_ context.Context, effort plan.Effort) (*checker.Result, error) {
-	f.effort = effort
-	return &checker.Result{Verdict: f.verdict}, nil
-}
-
-func (*fakeRunner) Command(verdict.Purpose) string { return "LOCK" }
-
-func (*fakeRunner) Report(res *checker.Result) *report.Report { return &report.Report{Result: res} }
-
-func (f fakeLoop) Report(res *checker.Result) *report.Report {
-	r := &report.Report{Result: res}
-	r.Model.File = path.Base(f.change.Loop)
-	return r
-}
-
-func (f fakeLoop) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
-	return timed.NewGraph(f.program, engine.Options{Tree: f.program.Tree, Progress: progress}), nil
+	return engine
 }
 
 // takeoverFigures returns the takeover times of a lock.

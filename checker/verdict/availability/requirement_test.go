@@ -8,7 +8,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -31,7 +30,7 @@ func TestWhichRequirementsCanBeDecided(t *testing.T) {
 		{"mysql", "max-failover=1h", "", ""}, // wait_timeout is 8h, so it is missed whatever a query adds
 		{"mysql", "max-failover=8h", "max-failover", "the takeover time is unknown"},
 	} {
-		flag, _, err := Validate(catalogued(t, c.name, c.words))
+		flag, _, err := validate(catalogued(t, c.name, c.words))
 		expect(t, c.name+" "+c.words, flag, c.flag)
 		expectError(t, c.name+" "+c.words, err, c.err)
 	}
@@ -65,9 +64,9 @@ func TestWhichModelDecidesATakeover(t *testing.T) {
 		{"an undecided loop leaves time for the step", redisson("40s"), report.Wait{}, "loop/expire.murphi crash map[lease:30s max-failover:35s renew:10.1s]"},
 		{"or none is left", redisson("4s"), report.Wait{}, "loop/expire.murphi crash map[lease:30s max-failover:0s renew:10.1s]"},
 	} {
-		runner := &fakeRunner{}
+		loops := scriptLoops(t, checker.Safe)
 		figures := &report.Availability{Waits: []report.Wait{c.worst}}
-		check := *plan.Plan{Config: c.lock, Runner: runner}
+		check := faked(c.lock)
 		r, _, err := requirements(&c.lock.Request)[0].check(t.Context(), check, figures, Confirmation{})
 		if err != nil {
 			t.Fatal(c.name, err)
@@ -75,10 +74,10 @@ func TestWhichModelDecidesATakeover(t *testing.T) {
 
 		// A replay must find the same model.
 		r.Requirements = []report.Requirement{{Availability: figures}}
-		_, found := LoopOf(check, r)
-		expect(t, c.name+": found again", []any{found, len(runner.changes)}, "[true 2]")
-		for _, change := range runner.changes {
-			expect(t, c.name, fmt.Sprint(change.Loop, " ", change.Faults, " ", change.Durations), c.want)
+		again, found := LoopOf(check, r)
+		expect(t, c.name+": found again", []any{found, len(loops.searched)}, "[true 1]")
+		for _, loop := range append(loops.searched, again) {
+			expect(t, c.name, fmt.Sprint(loop.Target.File, " ", loop.Request.Faults, " ", loop.Request.Params), c.want)
 		}
 	}
 }
@@ -100,19 +99,19 @@ func TestSearchOfAnOutage(t *testing.T) {
 		want        string // the faults, the outage, the bound on zones, and what the product assumes
 	}{
 		{"k8s", "outage=1.0005s", 0, "[outage,hang 1.0005s 100000 ]"},
-		{"k8s", "outage=1s outage-kind=silent", 9, "[silent 1s 0 ]"},
-		{"etcd-go", "outage=1s outage-kind=fail", 0, "[outage 1s 0 the client uses gRPC's default backoff]"},
+		{"k8s", "outage=1s outage-kind=silent", 9, "[silent 1s 9 ]"},
+		{"etcd-go", "outage=1s outage-kind=fail", 0, "[outage 1s 5000 the client uses gRPC's default backoff]"},
 	} {
-		runner := &fakeRunner{}
+		loops := scriptLoops(t, checker.Safe)
 		lock := catalogued(t, c.name, c.words)
 		lock.Request.MaxStates = c.maxStates
 		figures := &report.Availability{Waits: []report.Wait{{Exceeds: "1s"}}} // they concern only a takeover
-		_, assumes, err := requirements(&lock.Request)[0].check(t.Context(), *plan.Plan{Config: lock, Runner: runner}, figures, Confirmation{})
+		_, assumes, err := requirements(&lock.Request)[0].check(t.Context(), faked(lock), figures, Confirmation{})
 		if err != nil {
 			t.Fatal(c.name, err)
 		}
-		change := runner.changes[0]
-		expect(t, c.name+" "+c.words, []any{change.Faults, change.Durations["outage"], runner.effort.States, assumes}, c.want)
+		loop := loops.searched[0].Request
+		expect(t, c.name+" "+c.words, []any{loop.Faults, loop.Params["outage"], loops.settings.MaxStates, assumes}, c.want)
 	}
 }
 
@@ -150,7 +149,8 @@ func TestWorstOfSafetyAndAvailabilityIsShown(t *testing.T) {
 		lock := declaring(t, byLease, "max-failover=40s")
 		lock.Implied = c.implied
 		safety := &report.Report{Result: &c.safety}
-		r := noError(Check(t.Context(), *plan.Plan{Config: lock, Runner: &fakeRunner{verdict: c.loop}}, safety, Confirmation{}))
+		scriptLoops(t, c.loop)
+		r := noError(Check(t.Context(), faked(lock), safety, Confirmation{}))
 		if r.Result.Verdict != c.want || (r != safety) != c.showsLoop || r.Requirements[0].Verdict != c.loop {
 			t.Errorf("%s: got %v from %q, and %v", c.name, r.Result.Verdict, r.Model.File, r.Requirements)
 		}
@@ -170,7 +170,8 @@ func TestRequirementStatesWhatItLeavesOut(t *testing.T) {
 		{declaring(t, byLease, "max-failover=40s faults=clock-jump"), "[already waiting (--clock-jump)]"},
 		{catalogued(t, "k8s", "outage=1s"), "[never answered]"},
 	} {
-		check := *plan.Plan{Config: c.lock, Runner: &fakeRunner{verdict: checker.Safe}}
+		scriptLoops(t, checker.Safe)
+		check := faked(c.lock)
 		r := noError(Check(t.Context(), check, &report.Report{Result: &checker.Result{Verdict: checker.Safe}}, Confirmation{}))
 		texts := slices.Concat(r.Caveats, r.Assumptions, []string{fmt.Sprint(r.OtherConditions)})
 		got := mentioned(texts, "already waiting", "assumes that", "without --travel", "without --drift", "(--clock-jump)", "never answered")

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/config/options"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 )
 
@@ -69,11 +70,19 @@ func TestFiguresUseTheValuesThatAProductAdjusts(t *testing.T) {
 	expect(t, "shutdown", adjusts, "false")
 }
 
+// usedBy returns the flags that a lock's requirements mark as used.
+func usedBy(t *testing.T, lock *subject.Config) []string {
+	t.Helper()
+	p := faked(lock)
+	expectError(t, lock.Name, Admit(p), "")
+	return p.Used
+}
+
 func TestRequirementUsesOnlyTheFlagsOfItsOwnLoop(t *testing.T) {
 	for words, want := range map[string]string{"": "[]", "outage=1s": "[renew-deadline]", "max-failover=1s": "[]"} {
-		uses := Uses(catalogued(t, "k8s", words))
+		uses := usedBy(t, catalogued(t, "k8s", words))
 		expect(t, words, slices.DeleteFunc(uses, func(flag string) bool { return flag != "renew-deadline" }), want)
 	}
 	lock := declaring(t, "options: {sleep: 1s, other: 1s}, retry: SLEEP, waits: [{within: TTL}, {when: {nodes: 1}, never: true}]", "max-failover=1s")
-	expect(t, "declared", slices.Compact(slices.Sorted(slices.Values(Uses(lock)))), "[nodes sleep ttl]")
+	expect(t, "declared", slices.Compact(slices.Sorted(slices.Values(usedBy(t, lock)))), "[nodes sleep ttl]")
 }

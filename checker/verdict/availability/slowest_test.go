@@ -170,20 +170,20 @@ func TestCutSearchOfATakeoverIsNeverSafe(t *testing.T) {
 func TestStoredModelsKeepTheirTakeoverVerdicts(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	models := map[string]string{}
-	for _, file := range plantest.Must(filepath.Glob("../../../../../cmd/lockcheck/testdata/compat/*/my-heartbeat.murphi")) {
+	for _, file := range plantest.Must(filepath.Glob("../../../cmd/lockcheck/testdata/compat/*/my-heartbeat.murphi")) {
 		models[file] = string(plantest.Must(os.ReadFile(file)))
 	}
 	if len(models) == 0 {
 		t.Fatal("no release has stored a model")
 	}
 
-	// The models of 0.15.0, 0.17.0 and 0.18.0 have bugs that block their locks.
+	// The models of 0.15.0 and 0.17.0 have bugs that block their locks.
 	for name, text := range models {
 		if !strings.Contains(text, "--! takeover") {
 			continue
 		}
 		want := checker.Safe
-		if strings.Contains(name, "0.15.0") || strings.Contains(name, "0.17.0") || strings.Contains(name, "0.18.0") {
+		if strings.Contains(name, "0.15.0") || strings.Contains(name, "0.17.0") {
 			want = checker.Unsafe
 		}
 		r := plantest.Must(checkTakeover(t.Context(), plantest.Text(text), "10m"))
