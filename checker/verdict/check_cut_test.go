@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -69,24 +70,12 @@ func TestInterruptInAnySearchOfAVerdictIsIncomplete(t *testing.T) {
 }
 
 func TestUsersLimitLeavesTheDurationsUndecided(t *testing.T) {
-	p, err := verdict.Plan(plan.FromText("large.murphi", largeWithTimer), request.Request{Faults: "none", Params: map[string]string{"ttl": "5s"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	own, err := p.Search(plan.Within(request.Limits{})).Run(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, need := range []report.Need{report.BestEffort, report.Required} {
-		check := verdict.ForVerdict(p)
-		check.Durations = need
-		evidence, err := durations.Hold(t.Context(), check, own, plan.Within(request.Limits{MaxStates: 10}))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if res, _ := report.Decide(evidence); res.Verdict != checker.Incomplete {
-			t.Errorf("with the need %d: got %s", need, res.Verdict)
+	for words, need := range map[string]report.Need{"faults=none": report.BestEffort, "faults=none ttl=5s": report.Required} {
+		p := plantest.Plan(plantest.Text(largeWithTimer), words)
+		own := plantest.Must(p.Run(t.Context(), plan.Settings{}))
+		evidence := plantest.Must(durations.Hold(t.Context(), p, own, plan.Settings{Limits: request.Limits{MaxStates: 10}}))
+		if res, _ := report.Decide(evidence); res.Verdict != checker.Incomplete || evidence.Durations != need {
+			t.Errorf("%s: got %s with the need %d", words, res.Verdict, evidence.Durations)
 		}
 	}
 }

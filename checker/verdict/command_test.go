@@ -23,14 +23,14 @@ func TestRequestWithItsAssumptionsHasNoGap(t *testing.T) {
 		{"ttl-fencing", "--faults crash --reads fenced", nil},
 		{"redlock-extend", "--faults crash --nodes 1", []string{"nodes"}},
 	} {
-		req := verify.NewRequest(asked(c.flags))
-		p := plantest.WithOptions(c.lock, asked(c.flags))
-		req = verdict.withAssumptions(p, req)
+		req := verify.NewRequest(plantest.Flags(c.flags))
+		p := plantest.PlanWith(c.lock, plantest.Flags(c.flags))
+		req = verdict.WithAssumptions(p, req)
 
 		stated := slices.Sorted(maps.Keys(req.Params))
 		res := plantest.Must(verdict.Search(t.Context(), plantest.Must(verdict.Plan(p.Target, req)))).Result
 		if !slices.Equal(stated, c.stated) || res.Verdict != checker.Safe {
-			t.Errorf("%s %s: with %v it is %s", c.lock, c.flags, req.Params, outcomeOf(res))
+			t.Errorf("%s %s: with %v it is %s", c.lock, c.flags, req.Params, plantest.Outcome(res))
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package verdict_test
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -16,39 +15,6 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
-
-// asked turns flags, each with a value, into a request.
-func asked(flags string) verify.Option {
-	return func(r *request.Request) {
-		words := strings.Fields(flags)
-		for i := 0; i < len(words); i += 2 {
-			flag, value := strings.TrimPrefix(words[i], "--"), words[i+1]
-			fields := map[string]*string{
-				"faults": &r.Faults, "pause": &r.Pause, "delay": &r.Delay, "clock-jump": &r.ClockJump,
-				"outage": &r.Outage, "max-failover": &r.MaxFailover,
-			}
-			switch {
-			case fields[flag] != nil:
-				*fields[flag] = value
-			case flag == "property":
-				verify.Properties(value)(r)
-			default:
-				verify.Param(flag, value)(r)
-			}
-		}
-	}
-}
-
-// outcomeOf returns the verdict with its gaps, or with the default that hid its violation.
-func outcomeOf(res *checker.Result) string {
-	switch {
-	case res.HasGap():
-		return fmt.Sprintf("%s: %s", res.Gaps[0].Kind, report.GapText(res.Gaps))
-	case res.Varied != nil:
-		return "unsafe with " + res.Varied.Flags
-	}
-	return res.Verdict.String() + "."
-}
 
 func TestPassAnswersTheQuestion(t *testing.T) {
 	type row struct{ lock, flags, want string }
@@ -96,8 +62,8 @@ func TestPassAnswersTheQuestion(t *testing.T) {
 		{"redis", "--faults crash --pause 5s --job-time 1s", "safe."},
 	}
 	for _, c := range rows {
-		res := plantest.Must(verdict.Search(t.Context(), plantest.WithOptions(c.lock, asked(c.flags)))).Result
-		if got := outcomeOf(res); !strings.HasPrefix(got, c.want) {
+		res := plantest.Must(verdict.Search(t.Context(), plantest.PlanWith(c.lock, plantest.Flags(c.flags)))).Result
+		if got := plantest.Outcome(res); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s %s: got %q, want %q", c.lock, c.flags, got, c.want)
 		}
 	}
@@ -109,7 +75,7 @@ func TestNoteOnDurationsNamesOurJob(t *testing.T) {
 		"--ttl 30s --faults crash":               "it is also SAFE with your durations and a job of 0s; give yours with --job-time",
 		"--ttl 30s --faults crash --job-time 5s": "it is also SAFE with your durations (--timing bounded)",
 	} {
-		if notes := plantest.Check(t, "redis", asked(flags)).Notes; !slices.Contains(notes, want) {
+		if notes := plantest.CheckWith(t, "redis", plantest.Flags(flags)).Notes; !slices.Contains(notes, want) {
 			t.Errorf("%s: the notes are %q", flags, notes)
 		}
 	}
@@ -127,7 +93,7 @@ func TestNamedFaultMustOccur(t *testing.T) {
 		{[]verify.Option{verify.Faults("all")}, "safe."},
 		{[]verify.Option{verify.Faults("pause")}, "safe."},
 	} {
-		if got := outcomeOf(plantest.Check(t, model, c.options...).Result); !strings.HasPrefix(got, c.want) {
+		if got := plantest.Outcome(plantest.CheckWith(t, model, c.options...).Result); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%+v: got %q, want %q", verify.NewRequest(c.options...), got, c.want)
 		}
 	}
@@ -138,11 +104,11 @@ func TestGapOfTheRequestReachesEveryResult(t *testing.T) {
 		r.Gaps = []checker.Gap{{Kind: checker.GapConfig, Why: "a doubt", Fix: "settle it"}}
 	}
 	for _, flags := range []string{"--pause 2s", "--outage 2s"} {
-		if res := plantest.Check(t, "redisson", asked(flags), doubted).Result; !res.HasGap() {
+		if res := plantest.CheckWith(t, "redisson", plantest.Flags(flags), doubted).Result; !res.HasGap() {
 			t.Errorf("%s: %s", flags, res.Verdict)
 		}
 	}
-	if limit := plantest.Must(advice.Threshold(t.Context(), plantest.WithOptions("ttl", verify.Timed(), verify.Faults("pause=1"), doubted), advice.Range{Flag: "max-pause"})).Limit; limit == nil {
+	if limit := plantest.Must(advice.Threshold(t.Context(), plantest.PlanWith("ttl", verify.Timed(), verify.Faults("pause=1"), doubted), advice.Range{Flag: "max-pause"})).Limit; limit == nil {
 		t.Error("the threshold is complete")
 	}
 }
@@ -150,14 +116,14 @@ func TestGapOfTheRequestReachesEveryResult(t *testing.T) {
 func TestFiguresIgnoreDefaultsButNotVacuity(t *testing.T) {
 	for clients, isVacuous := range map[int]bool{1: true, 2: false} {
 		options := []verify.Option{verify.Timed(), verify.Faults("pause=1"), verify.Param("clients", clients)}
-		threshold := plantest.Must(advice.Threshold(t.Context(), plantest.WithOptions("ttl", options...), advice.Range{Flag: "max-pause"}))
-		grid := plantest.Must(advice.Map(t.Context(), plantest.WithOptions("ttl", options...), advice.Grid{X: "ttl=10s..20s:2", Y: "max-pause=1s..2s:2"}))
+		threshold := plantest.Must(advice.Threshold(t.Context(), plantest.PlanWith("ttl", options...), advice.Range{Flag: "max-pause"}))
+		grid := plantest.Must(advice.Map(t.Context(), plantest.PlanWith("ttl", options...), advice.Grid{X: "ttl=10s..20s:2", Y: "max-pause=1s..2s:2"}))
 		if (threshold.Limit != nil) != isVacuous || (grid.Limit != nil) != isVacuous {
 			t.Errorf("%d clients: the limits are %v and %v", clients, threshold.Limit, grid.Limit)
 		}
 		if effort.Includes(t, effort.Standard) {
-			tolerances := plantest.Must(advice.Tolerances(t.Context(), plantest.WithOptions("ttl-fencing", options...)))
-			explained := plantest.Must(advice.Explain(t.Context(), plantest.WithOptions("ttl", options...))).Report.Result
+			tolerances := plantest.Must(advice.Tolerances(t.Context(), plantest.PlanWith("ttl-fencing", options...)))
+			explained := plantest.Must(advice.Explain(t.Context(), plantest.PlanWith("ttl", options...))).Report.Result
 			if (tolerances.Limit != nil) != isVacuous || explained.HasGap() != isVacuous {
 				t.Errorf("%d clients: the limit is %v, and the explanation is %s", clients, tolerances.Limit, explained.Verdict)
 			}
@@ -165,7 +131,7 @@ func TestFiguresIgnoreDefaultsButNotVacuity(t *testing.T) {
 	}
 
 	trusting := func(r *request.Request) { r.Trusts = request.TrustRequest }
-	if res := plantest.Check(t, "redis", verify.Pause(25*time.Second), trusting).Result; res.Verdict != checker.Safe {
+	if res := plantest.CheckWith(t, "redis", verify.Pause(25*time.Second), trusting).Result; res.Verdict != checker.Safe {
 		t.Errorf("the check for a picture is %s", res.Verdict)
 	}
 }
@@ -173,8 +139,8 @@ func TestFiguresIgnoreDefaultsButNotVacuity(t *testing.T) {
 // The cache keeps only the rule numbers of a trace, so its plan must be found again.
 func TestHiddenViolationIsRestored(t *testing.T) {
 	for lock, flags := range map[string]string{"zkqueue-no-recheck": "--faults crash", "liquibase": "--faults crash --pause 5s"} {
-		found := plantest.Check(t, lock, asked(flags))
-		p := plantest.WithOptions(lock, asked(flags))
+		found := plantest.CheckWith(t, lock, plantest.Flags(flags))
+		p := plantest.PlanWith(lock, plantest.Flags(flags))
 		again := verdict.ReportOf(p, plantest.Must(p.Restore(found.Result)))
 		if again.Command != found.Command || again.Violation().Name != found.Violation().Name || again.Notes[0] != report.VariationNote(found.Result.Varied) {
 			t.Errorf("%s: restored as %q with the notes %q", found.Command, again.Command, again.Notes)
@@ -193,7 +159,7 @@ func TestTrustSkipsOnlyItsOwnDefault(t *testing.T) {
 		request.TrustDefaults: {checker.Safe, true},
 		request.TrustRequest:  {checker.Safe, false}, // nobody will finish this verdict
 	} {
-		p := plantest.WithOptions("zkqueue-no-recheck", asked("--faults crash"), func(r *request.Request) { r.Trusts = trusts })
+		p := plantest.PlanWith("zkqueue-no-recheck", plantest.Flags("--faults crash"), func(r *request.Request) { r.Trusts = trusts })
 		v := plantest.Must(verdict.Search(t.Context(), p)).Result.Verdict
 		if v != want.verdict || verdict.HasUntriedDefaults(p) != want.isUntried || verdict.TriesThirdClient(p) != (v == checker.Unsafe) {
 			t.Errorf("trust %b: %s, with untried defaults: %t", trusts, v, verdict.HasUntriedDefaults(p))
@@ -202,11 +168,11 @@ func TestTrustSkipsOnlyItsOwnDefault(t *testing.T) {
 }
 
 func TestTryDefaultsFindsWhatTrustHasHidden(t *testing.T) {
-	p := plantest.WithOptions("zkqueue-no-recheck", asked("--faults crash"), func(r *request.Request) { r.Trusts = request.TrustDefaults })
+	p := plantest.PlanWith("zkqueue-no-recheck", plantest.Flags("--faults crash"), func(r *request.Request) { r.Trusts = request.TrustDefaults })
 	trusting := plantest.Must(verdict.Search(t.Context(), p)).Result
 
 	p.Request.Trusts = 0
-	if res := plantest.Must(verdict.TryDefaults(t.Context(), p, trusting)); outcomeOf(res) != "unsafe with --clients 3" {
-		t.Errorf("got %s", outcomeOf(res))
+	if res := plantest.Must(verdict.TryDefaults(t.Context(), p, trusting)); plantest.Outcome(res) != "unsafe with --clients 3" {
+		t.Errorf("got %s", plantest.Outcome(res))
 	}
 }

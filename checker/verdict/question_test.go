@@ -1,115 +1,114 @@
 package verdict_test
 
 import (
-	"slices"
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/request"
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/verdict"
 )
 
-func vacuous(s *scenario)      { s.gaps = []checker.Gap{{Kind: checker.GapVacuous}} }
-func doubted(s *scenario)      { s.check.Request.Gaps = []checker.Gap{{Kind: checker.GapConfig}} }
-func keepsData(s *scenario)    { s.check.Request.MustKeepData = true }
-func trustsAll(s *scenario)    { s.check.Request.Trusts = request.TrustRequest }
-func seeksCover(s *scenario)   { s.check.Request.Cover = "a cover" }
-func withDefaults(s *scenario) { s.check.Defaults = request.TrustDefaults }
-
-func unstated(defaults request.Trust) option {
-	return func(s *scenario) { s.check.Defaults = defaults }
-}
-
 func TestGaps(t *testing.T) {
-	checkRules(t, []rule{
-		{"of the result", []option{vacuous}, script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, vacuous"},
-		{"of the request", []option{doubted, vacuous}, script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, config, vacuous"},
-		{"an UNSAFE stays", []option{doubted}, script{"own": "HVH"}, "own", "UNSAFE HVH"},
-		{"a gate may accept it", []option{doubted, keepsData}, script{"own": "HVH"}, "own", "UNSAFE HVH, config"},
-		{"or expect a property", []option{doubted, mustHold(stuck)}, script{"own": "VVH"}, "own", "UNSAFE VVH, config"},
-		{"but not lost data", []option{doubted, keepsData}, script{"own": "VHH"}, "own", "UNSAFE VHH"},
-		{"a limit is reason enough", []option{doubted}, script{"own": "??? depth"}, "own", "INCOMPLETE ??? depth"},
-		{"a picture", []option{doubted, trustsAll}, script{"own": "HHH"}, "own", "SAFE HHH"},
-		{"a cover", []option{vacuous, seeksCover}, script{"own": "HHH"}, "own", "SAFE HHH"},
+	plantest.CheckRules(t, []plantest.Rule{
+		{"of the result", "vacuous", script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, vacuous"},
+		{"of the request", "doubted vacuous", script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, config, vacuous"},
+		{"an UNSAFE stays", "doubted", script{"own": "HVH"}, "own", "UNSAFE HVH"},
+		{"a gate may accept it", "doubted keeps-data", script{"own": "HVH"}, "own", "UNSAFE HVH, config"},
+		{"or expect a property", "doubted must-hold=recoverable", script{"own": "VVH"}, "own", "UNSAFE VVH, config"},
+		{"but not lost data", "doubted keeps-data", script{"own": "VHH"}, "own", "UNSAFE VHH"},
+		{"a limit is reason enough", "doubted", script{"own": "??? depth"}, "own", "INCOMPLETE ??? depth"},
+		{"a picture", "doubted trusts-all", script{"own": "HHH"}, "own", "SAFE HHH"},
+		{"a cover", "vacuous cover", script{"own": "HHH"}, "own", "SAFE HHH"},
 	})
 }
 
+// hidesNothing has the searches behind every default. Only a gate on data tries a job that reads.
+var hidesNothing = script{
+	"own": "HHH", "third client/data": "H", "third client": "HH", "reads": "H", "stuck": "--H", "stuck/none": "--H", "long job": "HH",
+}
+
+// but returns [hidesNothing] with some other outcomes.
+func but(changes script) script { return subject.Merged(hidesNothing, changes) }
+
 func TestDefaults(t *testing.T) {
-	nothing := script{"own": "HHH", "third client": "nil", "reads": "nil", "stuck": "nil", "long job": "nil"}
-	but := func(changes script) script {
-		for name, outcome := range nothing {
-			if changes[name] == "" {
-				changes[name] = outcome
-			}
-		}
-		return changes
-	}
-	const all = "own, third client, reads, stuck, long job"
-	checkRules(t, []rule{
-		{"hide nothing", []option{withDefaults}, nothing, all, "SAFE HHH"},
-		{"are stated", nil, nothing, "own", "SAFE HHH"},
-		{"but the job's", []option{unstated(request.TrustJobTime)}, nothing, "own, long job", "SAFE HHH"},
-		{"but the clients", []option{unstated(request.TrustClients)}, nothing, "own, third client", "SAFE HHH"},
-		{"a third client", []option{withDefaults}, but(script{"third client": "-V"}), "own, third client", "UNSAFE ?V?"},
-		{"needs no complete search", []option{withDefaults}, but(script{"third client": "V states"}), "own, third client", "UNSAFE V??"},
-		{"outranks a gap", []option{withDefaults, vacuous}, but(script{"third client": "V"}), "own, third client", "UNSAFE V??"},
-		{"a job that reads", []option{withDefaults}, but(script{"reads": "V"}), "own, third client, reads", "UNSAFE V??"},
-		{"a stuck lock", []option{withDefaults}, but(script{"own": "HH", "stuck": "--V"}), "own, third client, reads, stuck", "UNSAFE HHV"},
-		{"a long job", []option{withDefaults}, but(script{"long job": "V"}), all, "INCOMPLETE HHH undecided, job-time"},
-		{"and a gap", []option{withDefaults, vacuous}, but(script{"long job": "V"}), all, "INCOMPLETE HHH undecided, vacuous, job-time"},
-		{"a signal", []option{withDefaults}, but(script{"third client": "? interrupt"}), "own, third client", "INCOMPLETE ??? interrupt"},
-		{"a bug", []option{withDefaults}, but(script{"reads": "bug"}), "own, third client, reads", "error"},
-		{"an UNSAFE", []option{withDefaults}, but(script{"own": "HVH"}), "own", "UNSAFE HVH"},
-		{"a limit", []option{withDefaults}, but(script{"own": "??? depth"}), "own", "INCOMPLETE ??? depth"},
-		{"a gate on data", []option{withDefaults, keepsData}, nothing, all, "SAFE HHH"},
-		{"accepts a stuck lock", []option{withDefaults, keepsData}, but(script{"own": "HH", "stuck": "--V", "long job": "V"}), all, "UNSAFE HHV, job-time"},
-		{"has no data", []option{withDefaults, keepsData}, but(script{"own": "-HH", "long job": "V"}), all, "INCOMPLETE HH undecided, job-time"},
-		{"beside a lesser harm", []option{withDefaults, keepsData}, but(script{"own": "HVH", "long job": "V"}), "own, third client, reads, long job", "UNSAFE HVH, job-time"},
-		{"beside lost data", []option{withDefaults, keepsData}, but(script{"own": "VHH"}), "own", "UNSAFE VHH"},
-		{"another promise", []option{withDefaults, mustHold(grantedTwice)}, but(script{"own": "VHH"}), "own, long job", "UNSAFE VHH"},
+	const (
+		thirdLoses = "own, third client/data@6250"
+		third      = thirdLoses + ", third client@6250"
+		all        = third + ", stuck@100000, long job"
+
+		reads   = thirdLoses + ", reads@25000"
+		isStuck = ", stuck@100000, stuck/none@100000"
+	)
+	plantest.CheckRules(t, []plantest.Rule{
+		{"hide nothing", "tries=all", hidesNothing, all, "SAFE HHH"},
+		{"are stated", "tries=all keeps-data clients=2 workload=write work=1s property=no-stale-write", hidesNothing, "own", "SAFE HHH"},
+		{"are trusted", "timed keeps-data", hidesNothing, "own", "SAFE HHH"},
+		{"but the job's", "tries=job-time", hidesNothing, "own, long job", "SAFE HHH"},
+		{"but the clients", "tries=clients", hidesNothing, third, "SAFE HHH"},
+
+		{"a third client", "tries=all", but(script{"third client": "-V"}), third, "UNSAFE ?V?"},
+		{"needs no complete search", "tries=all", but(script{"third client/data": "V states"}), thirdLoses, "UNSAFE V??"},
+		{"outranks a gap", "tries=all vacuous", but(script{"third client/data": "V"}), thirdLoses, "UNSAFE V??"},
+		{"a job that reads", "tries=all keeps-data", but(script{"reads": "V"}), reads, "UNSAFE ???V"},
+		{"a stuck lock", "tries=all", but(script{"own": "HH", "stuck": "--V"}), third + isStuck, "UNSAFE HHV"},
+		{"a long job", "tries=all", but(script{"long job": "V"}), all, "INCOMPLETE HHH undecided, job-time"},
+		{"and a gap", "tries=all vacuous", but(script{"long job": "V"}), all, "INCOMPLETE HHH undecided, vacuous, job-time"},
+		{"a signal", "tries=all", but(script{"third client/data": "? interrupt"}), thirdLoses, "INCOMPLETE ??? interrupt"},
+		{"a bug", "tries=all keeps-data", but(script{"reads": "bug"}), reads, "error"},
+
+		{"an UNSAFE", "tries=all", but(script{"own": "HVH"}), "own", "UNSAFE HVH"},
+		{"a limit", "tries=all", but(script{"own": "??? depth"}), "own", "INCOMPLETE ??? depth"},
+		{"a gate on data", "tries=all keeps-data", hidesNothing, reads + ", stuck@100000, long job", "SAFE HHH"},
+		{"accepts a stuck lock", "tries=all keeps-data", but(script{"own": "HH", "stuck": "--V", "long job": "V"}),
+			reads + isStuck + ", long job", "UNSAFE HHV, job-time"},
+		{"has no data", "tries=all keeps-data", but(script{"own": "-HH", "long job": "V"}),
+			third + ", reads@25000, stuck@100000, long job", "INCOMPLETE HH undecided, job-time"},
+		{"beside a lesser harm", "tries=all keeps-data", but(script{"own": "HVH", "long job": "V"}), reads + ", long job", "UNSAFE HVH, job-time"},
+		{"beside lost data", "tries=all keeps-data", but(script{"own": "VHH"}), "own", "UNSAFE VHH"},
+		{"another promise", "tries=all must-hold=grant-exclusion", but(script{"own": "VHH"}), "own, long job", "UNSAFE VHH"},
 	})
 }
 
 func TestLongJobMayBreakWhatNoGateNeeds(t *testing.T) {
-	s := rule{options: []option{unstated(request.TrustJobTime), keepsData}, script: script{"own": "HHH", "long job": "nil"}}.scenario(t)
-	s.mustReach()
-	if len(s.goals) != 1 || !slices.Equal(s.goals[0], []string{lostData}) {
-		t.Errorf("the long job is checked for %v", s.goals)
-	}
+	const searches, gap = "own, long job", "INCOMPLETE HHH undecided, job-time"
+	plantest.CheckRules(t, []plantest.Rule{
+		{"a gate on data", "tries=job-time keeps-data", but(script{"long job": "HV"}), searches, "SAFE HHH"},
+		{"needs the data", "tries=job-time keeps-data", but(script{"long job": "VH"}), searches, gap},
+		{"no gate", "tries=job-time", but(script{"long job": "HV"}), searches, gap},
+	})
 }
 
 func TestLockWithoutDataPromisesEveryProperty(t *testing.T) {
-	s := rule{options: []option{withDefaults, keepsData}, script: script{"third client": "-V"}}.scenario(t)
-	s.check.Properties = []string{grantedTwice, "balance"}
-	safe := parseOutcome("-H", false)
+	s := plantest.NewScenario(t, "tries=all keeps-data", but(script{"third client": "-V"}))
+	s.Plan.Properties = []string{plantest.GrantedTwice, "balance"}
+	safe := plantest.ParseOutcome("-H", false)
 	safe.Properties = append(safe.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
-	s.script["stuck"] = "nil"
-	s.script["long job"] = "nil"
 
-	res, err := verdict.SearchDefaults(t.Context(), s.newCheck("", s.check), safe)
-	if got := summarize(res, err); got != "UNSAFE V?" || s.goals[0] != nil {
-		t.Errorf("got %q, from searches for %v", got, s.goals)
+	res, err := verdict.SearchDefaults(s.Context(), s.Plan, safe)
+	if got := plantest.Summarize(res, err); got != "UNSAFE V?" || s.Searches() != "third client@6250" {
+		t.Errorf("got %q, after %s", got, s.Searches())
 	}
 }
 
 func TestStuckLockEndsTheWaitForAProof(t *testing.T) {
-	s := rule{options: []option{unstated(request.TrustProperties)}, script: script{"stuck": "--V"}}.scenario(t)
-	unproved := parseOutcome("?H "+checker.LimitAbstraction, false)
+	s := plantest.NewScenario(t, "tries=properties", but(script{"stuck": "--V"}))
+	unproved := plantest.ParseOutcome("?H "+checker.LimitAbstraction, false)
 	unproved.Properties[0].Unproved = true
 
-	res, err := verdict.SearchDefaults(t.Context(), s.newCheck("", s.check), unproved)
-	if got := summarize(res, err); got != "UNSAFE ?HV" || res.AwaitsProof() {
+	res, err := verdict.SearchDefaults(s.Context(), s.Plan, unproved)
+	if got := plantest.Summarize(res, err); got != "UNSAFE ?HV" || res.AwaitsProof() {
 		t.Errorf("got %q with %+v", got, res)
 	}
 }
 
 func TestLostDataLeavesNoPromiseToTry(t *testing.T) {
-	s := rule{options: []option{withDefaults, keepsData}}.scenario(t) // any search would fail the test
-	s.check.Properties = []string{lostData, "balance"}
-	lost := parseOutcome("V", false)
+	s := plantest.NewScenario(t, "tries=all keeps-data", nil) // any search would fail the test
+	s.Plan.Properties = []string{plantest.LostData, "balance"}
+	lost := plantest.ParseOutcome("V", false)
 	lost.Properties = append(lost.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
 
-	if res, err := verdict.SearchDefaults(t.Context(), s.newCheck("", s.check), lost); res != lost {
-		t.Errorf("got %s", summarize(res, err))
+	if res, err := verdict.SearchDefaults(s.Context(), s.Plan, lost); res != lost {
+		t.Errorf("got %s", plantest.Summarize(res, err))
 	}
 }

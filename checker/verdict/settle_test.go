@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/config/options"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
@@ -81,7 +82,7 @@ func TestOnlyItsOwnFlagModelsAFeature(t *testing.T) {
 		{Flag: "guard", Value: "none"}:         false,
 		{Flag: "ttl"}:                          false,
 	} {
-		if got := verdict.models(p, feature); got != want {
+		if got := verdict.Models(p, feature); got != want {
 			t.Errorf("%+v: got %t", feature, got)
 		}
 	}
@@ -91,11 +92,11 @@ func TestEachOtherValueIsAGapInFigures(t *testing.T) {
 	otherValue := options.Doubt{Why: "it may be 5s", Flags: map[string]string{"ttl": "5s"}}
 	withoutValue := options.Doubt{Why: "it is about another guarantee"} // Settle has judged that one
 	p := fencedPlan(t)
-	p.Unsettled = &request.Request{Unsettled: &verdict.ConfigDoubts{All: []options.Doubt{otherValue, withoutValue, otherValue}}}
+	p.Doubts = &plan.Doubts{All: []options.Doubt{otherValue, withoutValue, otherValue}}
 
-	gaps, err := advice.forFigures(p, func(q *plan.Plan) (*[]checker.Gap, error) { return &q.Request.Gaps, nil })
-	if err != nil || !slices.Equal(*gaps, []checker.Gap{verdict.GapOf(&otherValue)}) {
-		t.Errorf("got %v, %v", gaps, err)
+	gaps := plantest.Must(verdict.ForFigures(p)).Request.Gaps
+	if !slices.Equal(gaps, []checker.Gap{verdict.GapOf(&otherValue)}) {
+		t.Errorf("got %v", gaps)
 	}
 }
 
@@ -103,7 +104,7 @@ func TestOnlyALimitOnTheFailoverDependsOnTheTakeoverTime(t *testing.T) {
 	p := fencedPlan(t)
 	for limit, want := range map[string]bool{"": false, "1m": true} {
 		p.Request.MaxFailover = limit
-		if takeover, expiry := verdict.dependsOn(p, specs.TakeoverTime), verdict.dependsOn(p, specs.Expiry); takeover != want || expiry != want {
+		if takeover, expiry := verdict.DependsOn(p, specs.TakeoverTime), verdict.DependsOn(p, specs.Expiry); takeover != want || expiry != want {
 			t.Errorf("--max-failover %q: got %t and %t", limit, takeover, expiry)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 	"lockcheck/specs"
 )
 
-// The outcome of this model is its parameter. A long search needs more than [verdict_test.shortSearch] states.
+// The outcome of this model is its parameter. A long search needs more than [shortSearch] states.
 const chosenOutcome = plantest.Header + `type outcome: enum { safe, overlap, loss, long };
 const OUTCOME: safe; --! param outcome "what the check finds"
 var n: 0..500;
@@ -29,11 +29,11 @@ invariant "grant-exclusion" OUTCOME = overlap -> n != 2;
 
 const shortSearch = 50
 
-// withOtherOutcomes returns a request for one outcome of [verdict_test.chosenOutcome], with a doubt for each of some
+// withOtherOutcomes returns a request for one outcome of [chosenOutcome], with a doubt for each of some
 // others. "loss" is the value of a second lock, and "loss?" one that the program may get.
 func withOtherOutcomes(target *plan.Target, own, others string) request.Request {
 	read := map[string]string{"outcome": own}
-	doubts := &verdict.ConfigDoubts{Target: target, Flags: read}
+	doubts := &plan.Doubts{Target: target, Flags: read}
 	for _, other := range strings.Fields(others) {
 		value, isUncertain := strings.CutSuffix(other, "?")
 		doubts.All = append(doubts.All, options.Doubt{Why: other, Flags: map[string]string{"outcome": value}, IsCertain: !isUncertain})
@@ -111,7 +111,7 @@ func TestPlanAndGateSeeTheSameDoubts(t *testing.T) {
 
 func TestResultAboutAnotherLockSaysSo(t *testing.T) {
 	other := options.Doubt{Why: "a.py:2: a second lock", Flags: map[string]string{"ttl": "5s"}, Sources: []report.Source{{File: "a.py", Line: 2}}}
-	req := new(verdict.ConfigDoubts).adopt(request.Request{Origins: []string{"a.py:1", other.Echo()}}, &other)
+	req := verdict.Adopt(request.Request{Origins: []string{"a.py:1", other.Echo()}}, &other)
 
 	want := []string{"a.py:2: a second lock; the result is about that lock, because it fails first: --ttl 5s", "a.py:1"}
 	if !slices.Equal(req.Origins, want) || len(req.Sources) != 1 {
@@ -125,14 +125,14 @@ func TestOtherValuesKeepWhatACellHasChanged(t *testing.T) {
 	cell := map[string]string{"ttl": "30s", "renew": "10s", "nodes": "5", "clients": "3"}
 
 	want := map[string]string{"ttl": "5s", "nodes": "5", "margin": "1s", "clients": "3"}
-	if got := verdict.withChanges(cell, read, other); !maps.Equal(got, want) {
+	if got := verdict.WithChanges(cell, read, other); !maps.Equal(got, want) {
 		t.Errorf("got %v", got)
 	}
 }
 
 func TestDoubtWithoutValuesIsAGapOnlyInTheChecksThatItAffects(t *testing.T) {
 	target := plantest.Must(plan.Library("redis"))
-	doubts := &verdict.ConfigDoubts{Target: target, All: []options.Doubt{
+	doubts := &plan.Doubts{Target: target, All: []options.Doubt{
 		{Why: "any"},
 		{Why: "safety", Affects: specs.Safety},
 		{Why: "margin", Affects: specs.Safety, Feature: &specs.Uncovered{Flag: "ttl"}},
@@ -150,8 +150,8 @@ func TestDoubtWithoutValuesIsAGapOnlyInTheChecksThatItAffects(t *testing.T) {
 		"--max-failover 1m":                         "any takeover expiry",
 		"--faults nonsense":                         "",
 	} {
-		req, open := doubts.withoutValues(verify.NewRequest(asked(flags)))
-		if got := reasonsOf(verdict.WithGaps(req, open...).Gaps); got != want {
+		req := verify.NewRequest(plantest.Flags(flags))
+		if got := reasonsOf(verdict.GapsWithoutValues(doubts, req)); got != want {
 			t.Errorf("%s: the gaps are %q, want %q", flags, got, want)
 		}
 	}
@@ -160,8 +160,10 @@ func TestDoubtWithoutValuesIsAGapOnlyInTheChecksThatItAffects(t *testing.T) {
 func TestDoubtAboutTheTakeoverReplacesItsTime(t *testing.T) {
 	target := plantest.Must(plan.Library("redis"))
 	for affects, replaces := range map[specs.Guarantee]bool{specs.TakeoverTime: true, specs.Expiry: true, specs.Recovery: false} {
-		doubts := &verdict.ConfigDoubts{Target: target, All: []options.Doubt{{Why: "first", Affects: affects}, {Why: "second", Affects: affects}}}
-		req := doubts.Settled(verify.NewRequest(asked("--pause 1s")))
+		doubts := &plan.Doubts{Target: target, All: []options.Doubt{{Why: "first", Affects: affects}, {Why: "second", Affects: affects}}}
+		req := verify.NewRequest(plantest.Flags("--pause 1s"))
+		req.Unsettled = doubts
+		req = verdict.Settle(req)
 		if strings.HasPrefix(req.NoTakeoverTime, "first") != replaces || req.Gaps != nil {
 			t.Errorf("%s: got %q and the gaps %v", affects, req.NoTakeoverTime, req.Gaps)
 		}
@@ -171,11 +173,11 @@ func TestDoubtAboutTheTakeoverReplacesItsTime(t *testing.T) {
 func TestOnlyAGateOnDataAlsoRequiresTheTakeover(t *testing.T) {
 	target := plantest.Must(plan.Library("redis"))
 	for _, keepsData := range []bool{true, false} {
-		req := verify.NewRequest(asked("--max-failover 1m"))
+		req := verify.NewRequest(plantest.Flags("--max-failover 1m"))
 		req.MustHold = []string{"no-stale-write"}
 		req.MustKeepData = keepsData
 
-		gated, exists := verdict.gatedPart(target, req)
+		gated, exists := verdict.GatedPart(target, req)
 		if !exists || (gated.MaxFailover != "") != keepsData || gated.Faults != "none" || !gated.Timed {
 			t.Errorf("with MustKeepData %t: got %t, %+v", keepsData, exists, gated)
 		}

@@ -15,17 +15,17 @@ func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {
 	starter := string(plantest.Must(os.ReadFile("../../specs/starter/heartbeat.murphi")))
 	starter = regexp.MustCompile("--! takeover.*").ReplaceAllString(starter, "") // so that only a search decides
 	for limit, want := range map[string]checker.Verdict{"1s": checker.Unsafe, "1h": checker.Safe} {
-		p := plantest.WithOptions(starter, asked("--max-failover "+limit))
+		p := plantest.PlanWith(starter, plantest.Flags("--max-failover "+limit))
 		r := plantest.Must(verdict.Check(t.Context(), p))
-		if isOther := verdict.takeoverPlanOf(p, r) != nil; r.Result.Verdict != want || isOther != (want == checker.Unsafe) {
-			t.Errorf("--max-failover %s: %s, on another model: %t", limit, outcomeOf(r.Result), isOther)
+		if isOther := verdict.TakeoverPlanOf(p, r) != nil; r.Result.Verdict != want || isOther != (want == checker.Unsafe) {
+			t.Errorf("--max-failover %s: %s, on another model: %t", limit, plantest.Outcome(r.Result), isOther)
 		}
 	}
 }
 
 func TestTakeoverAddsOnlyAPropertyThatTheModelLacks(t *testing.T) {
-	lacks := plantest.WithOptions(plantest.Header + plantest.Counter + `invariant "other" x < 3;`)
-	has := plantest.WithOptions(plantest.Header + plantest.Counter + `invariant "fails-over" x < 3;`)
+	lacks := plantest.PlanWith(plantest.Header + plantest.Counter + `invariant "other" x < 3;`)
+	has := plantest.PlanWith(plantest.Header + plantest.Counter + `invariant "fails-over" x < 3;`)
 	if !verdict.AddsProperty(lacks, subject.FailsOver) || verdict.AddsProperty(lacks, "unknown") || verdict.AddsProperty(has, subject.FailsOver) {
 		t.Error("it must add fails-over, and only to the model without it")
 	}

@@ -1,0 +1,31 @@
+package verdict
+
+import (
+	"lockcheck/checker"
+	"lockcheck/checker/config/options"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/request"
+)
+
+// The decisions that tests need beside package plantest, which imports this one.
+var (
+	WithAssumptions    = withAssumptions
+	HasUntriedDefaults = hasUntriedDefaults
+	TakeoverPlanOf     = takeoverPlanOf
+	Models             = models
+	DependsOn          = dependsOn
+	GapOf              = gapOf
+	WithChanges        = withChanges
+	GatedPart          = gatedPart
+)
+
+// Adopt is [configDoubts.adopt] for a request without further doubts.
+func Adopt(req request.Request, lock *options.Doubt) request.Request {
+	return (&configDoubts{new(plan.Doubts)}).adopt(req, lock)
+}
+
+// GapsWithoutValues returns the gaps of [configDoubts.withoutValues].
+func GapsWithoutValues(doubts *plan.Doubts, req request.Request) []checker.Gap {
+	req, open := (&configDoubts{doubts}).withoutValues(req)
+	return withGaps(req, open...).Gaps
+}
