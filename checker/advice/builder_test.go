@@ -19,7 +19,7 @@ func TestMarginBudget(t *testing.T) {
 	if testing.Short() {
 		t.Skip("spends the whole budget twice; run it without -short")
 	}
-	p := plantest.WithOptions(plantest.Header+`--! duration TTL 1h "lease"
+	p := plantest.PlanWith(plantest.Header+`--! duration TTL 1h "lease"
 --! duration MAX_PAUSE 2h "pause"
 var paused, done, lost: boolean;
 startstate begin paused := false; done := false; lost := false; end;

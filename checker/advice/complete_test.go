@@ -50,7 +50,7 @@ func TestLimitAddsNoWork(t *testing.T) {
 }
 
 func TestInvalidRepairKeepsVerdict(t *testing.T) {
-	p := plantest.WithOptions(plantest.Header + `--! repair n=0 "leaves a type empty"
+	p := plantest.PlanWith(plantest.Header + `--! repair n=0 "leaves a type empty"
 const N: 1; --! param n 0..1 "n"
 type t: 1..N;
 ` + plantest.Counter + "invariant x < 2;")

@@ -10,7 +10,7 @@ import (
 )
 
 func TestDeclaredRepairs(t *testing.T) {
-	p := plantest.WithOptions(plantest.Header + `--! repair a=true "half"
+	p := plantest.PlanWith(plantest.Header + `--! repair a=true "half"
 --! repair b=true "the other half"
 --! repair c=true "breaks something else"
 --! repair a=false "already in effect"

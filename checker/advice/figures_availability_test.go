@@ -75,7 +75,7 @@ func TestAvailabilityFigures(t *testing.T) {
 			options = append(options, verify.Param(name, value))
 		}
 		var found report.Tolerances
-		if err := availability.AddFigures(t.Context(), plantest.WithOptions(words[0], options...), &found); err != nil || found.Limit != nil {
+		if err := availability.AddFigures(t.Context(), plantest.PlanWith(words[0], options...), &found); err != nil || found.Limit != nil {
 			t.Fatalf("%s: %v %v", c.settings, found.Limit, err)
 		}
 		a := found.Availability

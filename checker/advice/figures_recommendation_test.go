@@ -12,6 +12,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -34,7 +35,7 @@ func parseCommand(t *testing.T, command string, options ...verify.Option) *plan.
 			}
 		}
 	}
-	return verdict_test.planFor(t, words[0], append([]verify.Option{flags}, options...)...)
+	return plantest.PlanWith(words[0], append([]verify.Option{flags}, options...)...)
 }
 
 func tolerancesOf(t *testing.T, command string) *report.Tolerances {

@@ -15,7 +15,7 @@ import (
 func TestInterruptedSweeps(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	p := plantest.WithOptions("ttl-watchdog", verify.Timed(), verify.Faults("pause=1"))
+	p := plantest.PlanWith("ttl-watchdog", verify.Timed(), verify.Faults("pause=1"))
 	m := plantest.Must(advice.Map(ctx, p, advice.Grid{X: "ttl=5s..30s:5s", Y: "max-pause=0s..30s:10s", Traces: true}))
 	if m.Limit == nil || m.Limit.Kind != checker.LimitInterrupt || m.Checks > 0 || m.Cells[1][1].Answer != "undecided" {
 		t.Errorf("map: %+v", m)
@@ -28,7 +28,7 @@ func TestInterruptedSweeps(t *testing.T) {
 
 func TestBisectedMapEqualsFullMap(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	p := plantest.WithOptions("ttl-watchdog", verify.Timed(), verify.Faults("pause=1"))
+	p := plantest.PlanWith("ttl-watchdog", verify.Timed(), verify.Faults("pause=1"))
 	m := plantest.Must(advice.Map(t.Context(), p, advice.Grid{X: "ttl=1s..60s:5", Y: "max-pause=0s..60s:10"}))
 	if m.Checks >= 5*10 {
 		t.Errorf("%d checks by bisection", m.Checks)

@@ -23,7 +23,7 @@ end;
 		"2": {"", "test.murphi --clients 2 --faults pause"},
 		"4": {"", "test.murphi --clients 3"},
 	} {
-		got := plantest.Check(t, model, func(r *request.Request) {
+		got := plantest.CheckWith(t, model, func(r *request.Request) {
 			r.MaxStates = 10
 			if clients != "" {
 				r.Params = map[string]string{"clients": clients}

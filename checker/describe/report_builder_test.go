@@ -23,7 +23,7 @@ func TestQualifiers(t *testing.T) {
 		{"etcd-recheck", "pause", false, report.Restricted},
 		{"etcd-recheck", "pause=1", true, report.Restricted},
 	} {
-		r := plantest.Check(t, c.name, verify.Faults(c.faults), func(r *request.Request) { r.Timed = c.timed })
+		r := plantest.CheckWith(t, c.name, verify.Faults(c.faults), func(r *request.Request) { r.Timed = c.timed })
 		if shown := strings.Join(slices.Concat(r.Caveats, r.Notes), " "); r.Qualifier.Mark != c.want || !strings.Contains(shown, r.Qualifier.Why) {
 			t.Errorf("%+v: got %q with %q", c, r.Qualifier, shown)
 		}
@@ -31,11 +31,11 @@ func TestQualifiers(t *testing.T) {
 }
 
 func TestVacuous(t *testing.T) {
-	if r := plantest.Check(t, "ttl-watchdog", verify.Timed(), verify.Faults("pause=1"), verify.Param("max-pause", "12s")); r.Result.Verdict != checker.Safe || r.Vacuous != "" {
+	if r := plantest.CheckWith(t, "ttl-watchdog", verify.Timed(), verify.Faults("pause=1"), verify.Param("max-pause", "12s")); r.Result.Verdict != checker.Safe || r.Vacuous != "" {
 		t.Errorf("a lease that outlasts the pause: %s, vacuous %q", r.Result.Verdict, r.Vacuous)
 	}
 	for i, option := range []verify.Option{verify.Faults("pause=1"), verify.Faults("pause=0"), verify.Param("clients", 1)} {
-		if r := plantest.Check(t, "ttl-fencing", option); r.Result.HasGap() != (i > 0) || (r.Vacuous != "") != (i > 0) {
+		if r := plantest.CheckWith(t, "ttl-fencing", option); r.Result.HasGap() != (i > 0) || (r.Vacuous != "") != (i > 0) {
 			t.Errorf("case %d: %s, vacuous %q", i, r.Result.Verdict, r.Vacuous)
 		}
 	}

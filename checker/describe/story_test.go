@@ -97,7 +97,7 @@ ruleset c: client do
 end;
 invariant "one" exists c: client do at[c] != 2 end;`
 	for next, want := range []string{"Ask:A Grant:A Ask:B Grant:B", "Ask:A Ask:B Grant:B Grant:A", "Ask:A Ask:B Grant:A Grant:B"} {
-		r := plantest.Check(t, model, func(r *request.Request) { r.Next = int64(next) })
+		r := plantest.CheckWith(t, model, func(r *request.Request) { r.Next = int64(next) })
 		if got := calls(r.Violation().Trace); got != want {
 			t.Errorf("number %d is %s, want %s", next, got, want)
 		}

@@ -1,17 +1,19 @@
-package verify
+package verify_test
 
 import (
 	"testing"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
 )
 
 func TestGoModelDecidesNamedPropertiesAfterAViolation(t *testing.T) {
 	type node struct{ N int } // of a binary tree
-	const leaves = 2 * request.QuickStates
+	leaves := 2 * int(budget.AfterViolation.States)
 	inner := func(s node) bool { return s.N < leaves }
 	m := gomodel.New("tree", node{1})
 	m.Step("A", "left", inner, func(s *node) { s.N = 2 * s.N })
@@ -19,11 +21,11 @@ func TestGoModelDecidesNamedPropertiesAfterAViolation(t *testing.T) {
 	m.Invariant("early", func(s node) bool { return s.N != 2 })
 	m.Invariant("late", func(s node) bool { return s.N != 2*leaves-1 })
 
-	for want, options := range map[checker.Decision][]Option{
+	for want, options := range map[checker.Decision][]verify.Option{
 		checker.Undecided: nil,
-		checker.Violated:  {Properties("early", "late")},
+		checker.Violated:  {verify.Properties("early", "late")},
 	} {
-		r, err := CheckModel(t.Context(), m, options...)
+		r, err := verify.CheckModel(t.Context(), m, options...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,7 +45,7 @@ func TestNamedFaultOfAGoModelMustOccur(t *testing.T) {
 	m.Invariant("always", always)
 
 	for trusts, want := range map[request.Trust]checker.Verdict{0: checker.Incomplete, request.TrustRequest: checker.Safe} {
-		r := plantest.Must(CheckModel(t.Context(), m, Faults("crash"), func(r *request.Request) { r.Trusts = trusts }))
+		r := plantest.Must(verify.CheckModel(t.Context(), m, verify.Faults("crash"), func(r *request.Request) { r.Trusts = trusts }))
 		if r.Result.Verdict != want {
 			t.Errorf("trust %b: %s, want %s", trusts, r.Result.Verdict, want)
 		}

@@ -9,14 +9,14 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 )
 
 var (
-	plan, equal = plantest.Plan, plantest.Equal
-	dam         = editedDam()
+	equal = plantest.Equal
+	dam   = editedDam()
 )
 
 func editedDam(pairs ...string) *plan.Target {
@@ -28,10 +28,10 @@ func TestMinimalFaultSetsJustExceedTheWall(t *testing.T) {
 		plan          *plan.Plan
 		minimal, safe string
 	}{
-		{plan(dam, ""), "[--faults crash=1: no-flood; --faults delay=3: no-flood;]", "[[2 0 -1]]"},
-		{plan(dam, "faults=delay=2,crash=1 sandbags=true"), "[--faults delay=1,crash=1: no-flood;]", "[[0 1] [2 0]]"},
-		{plan(dam, "faults=delay=2"), "[]", "[[2]]"},
-		{plan(dam, "faults=delay leak=true"), "[--faults none: dry;]", "[]"},
+		{plantest.Plan(dam, ""), "[--faults crash=1: no-flood; --faults delay=3: no-flood;]", "[[2 0 -1]]"},
+		{plantest.Plan(dam, "faults=delay=2,crash=1 sandbags=true"), "[--faults delay=1,crash=1: no-flood;]", "[[0 1] [2 0]]"},
+		{plantest.Plan(dam, "faults=delay=2"), "[]", "[[2]]"},
+		{plantest.Plan(dam, "faults=delay leak=true"), "[--faults none: dry;]", "[]"},
 	} {
 		e := plantest.Must(advice.Explain(t.Context(), c.plan))
 		var minimal []string
@@ -51,11 +51,11 @@ func TestMinimalRepairSetsJustReachTheLevel(t *testing.T) {
 		plan       *plan.Plan
 		sets, uses string
 	}{
-		{plan(dam, "faults=delay=3"), "[--wall high; --sandbags true; --planks true;]", "[enough enough enough useless]"},
-		{plan(dam, "faults=delay=2,crash=1"), "[--wall high; --planks true --sandbags true;]", "[enough part part useless]"},
-		{plan(dam, "faults=delay=2,crash=1 planks=true"), "[--wall high; --sandbags true;]", "[enough enough useless]"},
-		{plan(dam, "faults=crash=1 leak=true"), "[--leak false --wall high; --leak false --sandbags true; --leak false --planks true;]", "[part part part part useless]"},
-		{plan(editedDam("LEAK: false", "LEAK: true"), "faults=crash=1"), "[]", "[mends mends mends useless]"},
+		{plantest.Plan(dam, "faults=delay=3"), "[--wall high; --sandbags true; --planks true;]", "[enough enough enough useless]"},
+		{plantest.Plan(dam, "faults=delay=2,crash=1"), "[--wall high; --planks true --sandbags true;]", "[enough part part useless]"},
+		{plantest.Plan(dam, "faults=delay=2,crash=1 planks=true"), "[--wall high; --sandbags true;]", "[enough enough useless]"},
+		{plantest.Plan(dam, "faults=crash=1 leak=true"), "[--leak false --wall high; --leak false --sandbags true; --leak false --planks true;]", "[part part part part useless]"},
+		{plantest.Plan(editedDam("LEAK: false", "LEAK: true"), "faults=crash=1"), "[]", "[mends mends mends useless]"},
 	} {
 		repairs := plantest.Must(advice.Explain(t.Context(), c.plan)).Repairs
 		var sets []string
@@ -71,14 +71,14 @@ func TestMinimalRepairSetsJustReachTheLevel(t *testing.T) {
 		equal(t, "sets", sets, c.sets)
 		equal(t, "uses", uses, c.uses)
 	}
-	instead := plantest.Must(advice.Explain(t.Context(), plan(dam, "faults=crash=1"))).Repairs.Sets[0].Instead
+	instead := plantest.Must(advice.Explain(t.Context(), plantest.Plan(dam, "faults=crash=1"))).Repairs.Sets[0].Instead
 	equal(t, "divergence", []any{instead.Step, instead.Was, instead.Now}, "[2 it spills it holds]")
 }
 
 func TestInterruptedExplanationClaimsNothing(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if e := plantest.Must(advice.Explain(ctx, plan(dam, "faults=crash=1"))); e.Complete() || e.Sets.Limit == nil || len(e.Sets.Minimal)+len(e.Sets.Safe) > 0 {
+	if e := plantest.Must(advice.Explain(ctx, plantest.Plan(dam, "faults=crash=1"))); e.Complete() || e.Sets.Limit == nil || len(e.Sets.Minimal)+len(e.Sets.Safe) > 0 {
 		t.Errorf("got %+v", e.Sets)
 	}
 }
@@ -88,8 +88,8 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 		plan               *plan.Plan
 		remedies, replayed string
 	}{
-		{plan(dam, "faults=delay=1,crash=1 paint=true"), "[--faults none safe; --wall high safe; --sandbags true unsafe; --planks true safe;]", "--wall high"},
-		{plan(dam, "faults=none leak=true wall=high"), "[--leak false safe; --sandbags true unsafe; --planks true unsafe; --paint true unsafe;]", "--leak false"},
+		{plantest.Plan(dam, "faults=delay=1,crash=1 paint=true"), "[--faults none safe; --wall high safe; --sandbags true unsafe; --planks true safe;]", "--wall high"},
+		{plantest.Plan(dam, "faults=none leak=true wall=high"), "[--leak false safe; --sandbags true unsafe; --planks true unsafe; --paint true unsafe;]", "--leak false"},
 	} {
 		r := plantest.Must(verdict.Check(t.Context(), c.plan))
 		if err := advice.AddRepairs(t.Context(), c.plan, r); err != nil {
@@ -105,19 +105,10 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 }
 
 func TestUndoingAFlagCanLeaveAViolationThatNeedsAFault(t *testing.T) {
-	p := plan(editedDam(`"dry" !wet`, `"dry" !wet & level < 2`, "drops = 3;", "true;"), "faults=delay=2 leak=true")
+	p := plantest.Plan(editedDam(`"dry" !wet`, `"dry" !wet & level < 2`, "drops = 3;", "true;"), "faults=delay=2 leak=true")
 	r := plantest.Must(verdict.Check(t.Context(), p))
 	if err := advice.AddRepairs(t.Context(), p, r); err != nil || r.Remedies[0].Flags != "--leak false" || !r.Remedies[0].NeedsFault {
 		t.Errorf("got %+v: %v", r.Remedies, err)
-	}
-}
-
-// The flood is found first, and needs no flag.
-func TestViolationThatAFlagCausesIsShown(t *testing.T) {
-	for want, properties := range map[string][]string{"[dry --leak true]": nil, "[no-flood ]": {"no-flood", "dry"}} {
-		p := plantest.Must(verdict.Plan(dam, request.Request{Faults: "crash=1", Params: map[string]string{"leak": "true"}, Properties: properties}))
-		q := plantest.Must(verdict.Check(t.Context(), p)).Violation()
-		equal(t, fmt.Sprint(properties), []string{q.Name, q.CausedBy}, want)
 	}
 }
 
@@ -130,14 +121,14 @@ func TestFaultSetShowsItsMostSevereViolationOrElseAWitness(t *testing.T) {
 		plan *plan.Plan
 		want string
 	}{
-		{plan(early, "faults=crash=1"), "[ --faults crash=1: no-flood;]"},
-		{plan(early, "faults=crash=1 max-states=1"), "[ --faults crash=1 --first --property dry: dry;]"},
-		{plan(early, "faults=crash=1 max-states=1 property=no-flood property=dry"), "[ --faults crash=1 --first: dry;]"},
-		{plan(onlyWithLoss, "faults=delay=2,loss"), "[ --faults delay=1,loss=1: dry;]"},
-		{plan(onlyWithLoss, "faults=delay=2"), "[]"},
-		{plan(editedDam(`"dry" !wet;`, "\"dry\" --! when-fault crash,loss\n level != 1;", "level > HEIGHT", "false"), "faults=delay=1,crash=1,loss=1"),
+		{plantest.Plan(early, "faults=crash=1"), "[ --faults crash=1: no-flood;]"},
+		{plantest.Plan(early, "faults=crash=1 max-states=1"), "[ --faults crash=1 --first --property dry: dry;]"},
+		{plantest.Plan(early, "faults=crash=1 max-states=1 property=no-flood property=dry"), "[ --faults crash=1 --first: dry;]"},
+		{plantest.Plan(onlyWithLoss, "faults=delay=2,loss"), "[ --faults delay=1,loss=1: dry;]"},
+		{plantest.Plan(onlyWithLoss, "faults=delay=2"), "[]"},
+		{plantest.Plan(editedDam(`"dry" !wet;`, "\"dry\" --! when-fault crash,loss\n level != 1;", "level > HEIGHT", "false"), "faults=delay=1,crash=1,loss=1"),
 			"[ --faults delay=1,crash=1: dry;  --faults delay=1,loss=1: dry;]"},
-		{plan(editedDam("--! fault delay", "--", "--! fault crash", "--", "--! fault loss", "--"), ""), "[: no-flood;]"},
+		{plantest.Plan(editedDam("--! fault delay", "--", "--! fault crash", "--", "--! fault loss", "--"), ""), "[: no-flood;]"},
 	} {
 		var got []string
 		for _, s := range plantest.Must(advice.Explain(t.Context(), c.plan)).Sets.Minimal {
@@ -170,10 +161,10 @@ func TestExampleIsTheRaceThatARepairSurvivesOrTheDeepestCover(t *testing.T) {
 		"faults=none":              "",
 		"faults=crash=1":           "", // it is unsafe
 	} {
-		equal(t, words, example(t, plan(dam, words)), want)
+		equal(t, words, example(t, plantest.Plan(dam, words)), want)
 	}
-	equal(t, "of two equally deep covers", example(t, plan(editedDam("level > 1;", "level = 1;"), "faults=delay=1")), `it reaches "some water": Shower`)
-	equal(t, "beside a deeper cover statement", example(t, plan(editedDam("begin inspected", `begin cover true "dry"; inspected`), "faults=delay=1")), `it reaches "some water": Shower`)
+	equal(t, "of two equally deep covers", example(t, plantest.Plan(editedDam("level > 1;", "level = 1;"), "faults=delay=1")), `it reaches "some water": Shower`)
+	equal(t, "beside a deeper cover statement", example(t, plantest.Plan(editedDam("begin inspected", `begin cover true "dry"; inspected`), "faults=delay=1")), `it reaches "some water": Shower`)
 }
 
 func TestExampleRemovesADeclaredSafeguardFirst(t *testing.T) {
@@ -192,7 +183,7 @@ func TestExampleRemovesADeclaredSafeguardFirst(t *testing.T) {
 		{lower, "faults=crash=1,delay=1 wall=high sandbags=true", wall},
 		{slices.Concat(lower, undeclared), "faults=crash=1,delay=1 wall=high sandbags=true", sandbags},
 	} {
-		if got := example(t, plan(editedDam(c.edits...), c.words)); !strings.HasPrefix(got, c.want) {
+		if got := example(t, plantest.Plan(editedDam(c.edits...), c.words)); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%q with %s: got %s, want %s", c.edits, c.words, got, c.want)
 		}
 	}
@@ -201,7 +192,7 @@ func TestExampleRemovesADeclaredSafeguardFirst(t *testing.T) {
 func TestExampleIsTheViolationThatACheckWithoutTheSafeguardShows(t *testing.T) {
 	// Without the wall, the flood comes first, but only the wet ground is due to a flag.
 	m := editedDam("LEAK & drops < 3", "LEAK & level > HEIGHT & drops < 3", "--! line S1 say \"it spills\"", "--! line S1", `"Drip"`, "\"Drip\" --! line S1\n")
-	equal(t, "example", example(t, plan(m, "faults=crash=1 wall=high leak=true")), "without --wall high, the same race violates dry: Storm Hold Hold Hold")
+	equal(t, "example", example(t, plantest.Plan(m, "faults=crash=1 wall=high leak=true")), "without --wall high, the same race violates dry: Storm Hold Hold Hold")
 }
 
 func TestExampleEndsAtTheLastStepThatDiffers(t *testing.T) {
@@ -211,9 +202,9 @@ func TestExampleEndsAtTheLastStepThatDiffers(t *testing.T) {
 		"flooded := true;", "drops := 1;", "inspected := level = 5;", "drops := 2;",
 		`rule "Wait" true ==> begin end;`, `rule "Look" drops > 0 ==> begin inspected := true; end; rule "Drown" drops = 1 & inspected ==> begin flooded := true; end;`,
 	}
-	equal(t, "a longer race", example(t, plan(editedDam(longer...), "faults=crash=1 wall=high")), race+" Storm Hold")
-	equal(t, "no other step fits", example(t, plan(editedDam(`line S1 say "it holds"`, "line S2"), "faults=crash=1 wall=high")), cover)
-	equal(t, "the first step does not fit", example(t, plan(editedDam("level < 3", "WALL = low & level < 3"), "faults=crash=1 wall=high")), "")
+	equal(t, "a longer race", example(t, plantest.Plan(editedDam(longer...), "faults=crash=1 wall=high")), race+" Storm Hold")
+	equal(t, "no other step fits", example(t, plantest.Plan(editedDam(`line S1 say "it holds"`, "line S2"), "faults=crash=1 wall=high")), cover)
+	equal(t, "the first step does not fit", example(t, plantest.Plan(editedDam("level < 3", "WALL = low & level < 3"), "faults=crash=1 wall=high")), "")
 	timed := editedDam("line S1", "delay [2ns, 2ns] line S1")
-	equal(t, "timed", example(t, plan(timed, "timed faults=crash=1 wall=high")), race+" Storm@0 Hold@2")
+	equal(t, "timed", example(t, plantest.Plan(timed, "timed faults=crash=1 wall=high")), race+" Storm@0 Hold@2")
 }

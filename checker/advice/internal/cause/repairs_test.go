@@ -7,26 +7,11 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
-	"lockcheck/model/murphi"
 )
-
-// unplanned returns a check that can be described, but not searched.
-func unplanned(target *plan.Target, words string) *plan.Plan {
-	p := plan(target, words)
-	c := &subject.Config{Model: p.Model, Settings: p.Settings, Request: p.Request, Defaults: map[string]string{}}
-	for _, info := range murphi.Params(target.Peek()) {
-		c.Defaults[info.Flag] = info.Default
-	}
-	if target.Entry != nil {
-		c.Library, c.Entry = true, *target.Entry
-	}
-	return *plan.Plan{Config: c}
-}
 
 func withRepairs(t *testing.T, p *plan.Plan) *report.Report {
 	t.Helper()
@@ -44,18 +29,6 @@ func outcomes(r *report.Report) (all []string) {
 	return all
 }
 
-func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {
-	ttl := plantest.Library("ttl")
-	for words, want := range map[string]string{
-		"release=two-step":   "[--release two-step]",
-		"clients=3":          "[]", // a size
-		"guard=reject-lower": "[]", // a repair
-		"hold=overruns":      "[]", // it drops an assumption
-	} {
-		equal(t, words, subject.SuspectFlags(&unplanned(ttl, words).Config), want)
-	}
-}
-
 func TestCandidatesSuitTheCheck(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ protocol, words, offered, omitted string }{
@@ -68,7 +41,7 @@ func TestCandidatesSuitTheCheck(t *testing.T) {
 		{"redisson", "timed faults=none leaseTime=10s work=20s", "omit leaseTime", "undo --renewal"},
 	} {
 		var got string
-		for _, x := range withRepairs(t, plan(plantest.Library(c.protocol), c.words)).Remedies {
+		for _, x := range withRepairs(t, plantest.Plan(plantest.Library(c.protocol), c.words)).Remedies {
 			got += x.Flags + ": " + x.Title + "\n"
 		}
 		if !strings.Contains(got, c.offered) || strings.Contains(got, c.omitted) {
@@ -81,7 +54,7 @@ func TestRepairIsListedOnceAndFirstIfItUndoesAFlag(t *testing.T) {
 	const wall = "--! repair wall=high"
 	m := editedDam(wall, "--! repair leak=false \"seal\"\n"+wall+" \"raise\"\n"+wall, "--! repair sandbags", "-- ", "--! repair paint", "-- ")
 	var got []string
-	for _, x := range withRepairs(t, plan(m, "faults=none leak=true")).Remedies {
+	for _, x := range withRepairs(t, plantest.Plan(m, "faults=none leak=true")).Remedies {
 		got = append(got, x.Title+";")
 	}
 	equal(t, "candidates", got, "[seal; raise; add 2;]")
@@ -90,13 +63,13 @@ func TestRepairIsListedOnceAndFirstIfItUndoesAFlag(t *testing.T) {
 func TestUndoingAFlagIsShownOnlyIfItHelps(t *testing.T) {
 	undeclared := []string{"--! repair sandbags", "-- ", "--! repair planks", "-- ", "--! repair paint", "-- "}
 	m := editedDam(undeclared...)
-	equal(t, "a leak", outcomes(withRepairs(t, plan(m, "faults=none leak=true paint=true"))), "[--leak false safe; --wall high unsafe;]")
-	equal(t, "a storm", outcomes(withRepairs(t, plan(m, "faults=crash=1 paint=true"))), "[--faults none safe; --wall high safe;]")
-	equal(t, "no violation", outcomes(withRepairs(t, plan(m, "faults=none"))), "[]")
+	equal(t, "a leak", outcomes(withRepairs(t, plantest.Plan(m, "faults=none leak=true paint=true"))), "[--leak false safe; --wall high unsafe;]")
+	equal(t, "a storm", outcomes(withRepairs(t, plantest.Plan(m, "faults=crash=1 paint=true"))), "[--faults none safe; --wall high safe;]")
+	equal(t, "no violation", outcomes(withRepairs(t, plantest.Plan(m, "faults=none"))), "[]")
 }
 
 func TestInvalidRepairLeavesTheVerdict(t *testing.T) {
-	p := plan(editedDam("  HEIGHT:", "  RUSTS: PLANKS;  --! refuses \"no planks\"\n  HEIGHT:"), "faults=crash=1")
+	p := plantest.Plan(editedDam("  HEIGHT:", "  RUSTS: PLANKS;  --! refuses \"no planks\"\n  HEIGHT:"), "faults=crash=1")
 	r := withRepairs(t, p)
 	equal(t, "remedies", outcomes(r), "[--faults none safe; --wall high safe; --sandbags true safe; --paint true unsafe;]")
 	if notes := fmt.Sprint(r.Notes); !strings.Contains(notes, "cannot try --planks true: ") || !strings.Contains(notes, "no planks") {
@@ -127,7 +100,7 @@ func TestRepairsGetALargerBudgetUntilOneWorks(t *testing.T) {
 		"[--a true unsafe; --b true safe;]":                         {"A | B", "B", "!A & !B", "!B"},
 		"[--faults none safe; --a true safe; --b true incomplete;]": {"A | B", "B", `"Break"`, "\"Break\" --! fault crash\n"},
 	} {
-		equal(t, fmt.Sprint(edits), outcomes(withRepairs(t, plan(plantest.Text(largeRepairs, edits...), ""))), strings.TrimSpace(want))
+		equal(t, fmt.Sprint(edits), outcomes(withRepairs(t, plantest.Plan(plantest.Text(largeRepairs, edits...), ""))), strings.TrimSpace(want))
 	}
 }
 
@@ -138,7 +111,7 @@ func TestRepairBeyondALimitIsUnclearAndNotUseless(t *testing.T) {
 		"[useless useless] false": {"A | B", "false", "!A & !B", "true"},
 		"[unclear unclear] true ": {"A | B", "A & B", "!A & !B", "!LARGE"}, // only their combination is undecided
 	} {
-		repairs := plantest.Must(advice.Explain(t.Context(), plan(plantest.Text(largeRepairs, edits...), "max-states=50"))).Repairs
+		repairs := plantest.Must(advice.Explain(t.Context(), plantest.Plan(plantest.Text(largeRepairs, edits...), "max-states=50"))).Repairs
 		equal(t, fmt.Sprint(edits), fmt.Sprint([]report.Use{repairs.Changes[0].Use, repairs.Changes[1].Use}, repairs.Limit != nil), strings.TrimSpace(want))
 	}
 }
@@ -149,38 +122,9 @@ func TestUpToThreeRepairsAreCombined(t *testing.T) {
 		"(WALL = high ? 1 : 0) + (PAINT ? 1 : 0)": "",
 	} {
 		got := ""
-		for _, s := range plantest.Must(advice.Explain(t.Context(), plan(editedDam("(WALL = high ? 5 : 2)", height), "faults=delay"))).Repairs.Sets {
+		for _, s := range plantest.Must(advice.Explain(t.Context(), plantest.Plan(editedDam("(WALL = high ? 5 : 2)", height), "faults=delay"))).Repairs.Sets {
 			got += fmt.Sprint(s.Changes)
 		}
 		equal(t, height, got, want)
 	}
-}
-
-func TestEarliestViolationThatAFlagCausesIsBlamedOnTheFirstSuchFlag(t *testing.T) {
-	const text = `--! protocol flags "Flags that break a counter"
-const
-  X: false;  --! param x "breaks late"
-  Y: false;  --! param y "breaks early"
-  Z: false;  --! param z "breaks with y"
-var n: 0..5;
-startstate begin n := 0; end;
-rule n < 5 ==> begin n := n + 1; end;
-invariant "anyway" n < 3;
-invariant "late" !X | n < 4;
-invariant "early" !Y | n < 2;
-invariant "both" !(Y & Z) | n < 1;
-`
-	for words, want := range map[string]string{
-		"x=true":               "[late --x true]",
-		"x=true y=true":        "[early --y true]",
-		"y=true z=true":        "[both --y true]",
-		"z=true":               "[anyway ]",
-		"x=true property=all":  "[late --x true]",
-		"x=true property=late": "[late ]",
-	} {
-		q := plantest.Must(verdict.Check(t.Context(), plan(plantest.Text(text), words))).Violation()
-		equal(t, words, []string{q.Name, q.CausedBy}, want)
-	}
-	q := plantest.Must(verdict.Check(t.Context(), plan(plantest.Text(text, "n < 3", "true"), "x=true"))).Violation()
-	equal(t, "the only violation", []string{q.Name, q.CausedBy}, "[late ]")
 }

@@ -55,7 +55,7 @@ func TestValueThatOnlyAnotherFaultExercisesGetsANote(t *testing.T) {
 		{plantest.Library("ttl"), "guard=reject-lower faults=none", "[--guard reject-lower does not change this verdict, but matters with --faults pause]"},
 		{plantest.Text(retrying, "begin lost := 1", "begin lost := 0"), "retry=true", "[]"},
 	} {
-		r := completed(t, plan(c.target, c.words))
+		r := completed(t, plantest.Plan(c.target, c.words))
 		equal(t, c.words, r.Notes, c.want)
 		equal(t, "caveats that could fail a gate", r.CaveatList.Of(report.CaveatIgnored, report.CaveatUntested), "[]")
 	}
@@ -68,7 +68,7 @@ func (v value) String() string { return v.lock + " --" + v.flag + " " + v.text }
 
 // otherValues returns every other choice of a lock's parameters, and the neighbours of its numbers.
 func otherValues(lock string) (all []value) {
-	standard := plan(plantest.Library(lock), "")
+	standard := plantest.Plan(plantest.Library(lock), "")
 	for _, param := range murphi.Params(standard.Model) {
 		current := standard.Settings.Params[param.Flag]
 		texts := param.Values

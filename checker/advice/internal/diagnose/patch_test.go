@@ -6,23 +6,18 @@ import (
 	"testing"
 	"time"
 
-	"lockcheck/checker/config/options"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
 
-// queue returns a check of SQS that can read and edit a file, but not search, and its lease.
+// queue returns a check of SQS with a config file, and its lease.
 func queue(file, text string) (*member, specs.Option) {
-	c := &Check{Model: &syntax.Model{}}
-	c.Entry, _ = specs.Find("sqs")
+	c := &Check{}
+	c.Target, _ = plan.Library("sqs")
 	name, selector, _ := strings.Cut(file, "#")
 	c.Request.ConfigFiles = []request.ConfigFile{{Name: name, Selector: selector, Text: []byte(text)}}
-	c.Resolve = func(req request.Request) (request.Request, error) {
-		s, _ := options.Of(c.Model, c.Entry).Translate(req.Params)
-		err := s.ReadFiles([]options.File{req.ConfigFiles[0]})
-		return request.Request{Sources: s.Sources, Params: s.Flags()}, err
-	}
+
 	m := &member{Check: c, texts: fileCache{}}
 	o, _ := m.option("VisibilityTimeout")
 	return m, o

@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 )
 
-func plan(t *testing.T, protocol string, req request.Request) *plan.Plan {
+func planFor(t *testing.T, protocol string, req request.Request) *plan.Plan {
 	t.Helper()
 	target, err := plan.Open(protocol)
 	if err != nil {
@@ -29,7 +30,7 @@ func plan(t *testing.T, protocol string, req request.Request) *plan.Plan {
 // check returns the report of a protocol, with its advice.
 func check(t *testing.T, protocol string, req request.Request) *report.Report {
 	t.Helper()
-	p := plan(t, protocol, req)
+	p := planFor(t, protocol, req)
 	r, err := verdict.Check(t.Context(), p)
 	if err == nil {
 		err = advice.Complete(t.Context(), p, r, advice.Details{Repairs: true})
@@ -43,7 +44,7 @@ func check(t *testing.T, protocol string, req request.Request) *report.Report {
 // explain returns the table of a protocol for some faults.
 func explain(t *testing.T, protocol string, req request.Request) *report.Exposure {
 	t.Helper()
-	e, err := advice.Explain(t.Context(), plan(t, protocol, req))
+	e, err := advice.Explain(t.Context(), planFor(t, protocol, req))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +81,7 @@ func TestReadingJobIsTriedUnderEachFaultOfASafe(t *testing.T) {
 // A restart repeats a token, which fenced reads do not repair, so the advice shows whether it was tried.
 func TestFencedReadsAreTriedUnderEachFaultThatIsNotCovered(t *testing.T) {
 	for covered, want := range map[string]string{"crash": "", "restart": "--reads fenced"} {
-		p := plan(t, "ttl-fencing", request.Request{Faults: "pause"})
+		p := planFor(t, "ttl-fencing", request.Request{Faults: "pause"})
 		e, err := new(advice.Advisor).Advise(t.Context(), p, []string{"crash", "restart"}, []string{covered}, nil)
 		if err != nil {
 			t.Fatal(err)

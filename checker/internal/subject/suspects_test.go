@@ -1,0 +1,20 @@
+package subject_test
+
+import (
+	"testing"
+
+	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/internal/subject"
+)
+
+func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {
+	ttl := plantest.Library("ttl")
+	for words, want := range map[string]string{
+		"release=two-step":   "[--release two-step]",
+		"clients=3":          "[]", // a size
+		"guard=reject-lower": "[]", // a repair
+		"hold=overruns":      "[]", // it drops an assumption
+	} {
+		plantest.Equal(t, words, subject.SuspectFlags(&plantest.Plan(ttl, words).Config), want)
+	}
+}
