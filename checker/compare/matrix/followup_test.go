@@ -50,7 +50,7 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 			t.Fatal(err)
 		}
 		reading := request.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}}
-		if _, err := verdict.Plan(target.Target, reading); err != nil {
+		if _, err := verdict.Plan(target, reading); err != nil {
 			t.Logf("%s has no job with fenced reads: %v", name, err)
 			continue
 		}
