@@ -20,7 +20,7 @@ import (
 //go:generate go test ../internal/manualcheck -tags ci -run ^TestReadmePicture$ -update -v
 //go:generate go test ../internal/manualcheck -run ^TestTolerancesPage$ -update
 //go:generate go test ../internal/manualcheck -run ^TestCoreProofs$ -update
-//go:generate go test ../../checker/verify -run ^TestTableOfProofs$ -update -timeout 1h
+//go:generate go test ../../checker/plan -run ^TestTableOfProofs$ -update -timeout 1h
 
 // go test succeeds if -run matches nothing, so a test that is renamed or moved
 // would silently drop out of the command.

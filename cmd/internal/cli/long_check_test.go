@@ -14,7 +14,7 @@ import (
 )
 
 // lateModel has just over a million states, and a fault that fires only near their end.
-const lateModel = "../../../checker/verify/testdata/late.murphi"
+const lateModel = "../../../checker/plan/testdata/late.murphi"
 
 func TestLargeCheckOfLostData(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)

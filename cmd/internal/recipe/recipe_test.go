@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
-func plan(t *testing.T, lock string, request request.Request) *plan.Plan {
+func planFor(t *testing.T, lock string, request request.Request) *plan.Plan {
 	t.Helper()
 	target, err := plan.Library(lock)
 	if err != nil {
@@ -35,7 +36,7 @@ func TestNoGuardIsIgnoredSilently(t *testing.T) {
 		"pg-advisory": "same-session reject-lower",
 	} {
 		for guard := range strings.FieldsSeq(guards) {
-			p := plan(t, lock, request.Request{Params: map[string]string{"guard": guard, "workload": "rmw"}})
+			p := planFor(t, lock, request.Request{Params: map[string]string{"guard": guard, "workload": "rmw"}})
 			own, _ := ForLock(p, "")
 			for _, choice := range []Choice{own, VersionCheck(p, "")} {
 				implements := evidence[guard] != "" && strings.Contains(choice.File.Text, evidence[guard])
