@@ -52,13 +52,13 @@ type Result struct {
 	Varied *Variation `json:",omitempty"`
 	// Sliced says that the counts are those of a slice: see [Options.SliceAfter].
 	Sliced bool
-	// WithoutStalls says that package verify has proved the properties on a slice that also forgets who
+	// WithoutStalls says that package plan has proved the properties on a slice that also forgets who
 	// is paused, delayed or cut off. Rules then counts only the first levels of the exact search.
 	WithoutStalls bool `json:",omitempty"`
 	// Durations says what is known of the durations that an untimed search ignores. The engine
 	// leaves it at zero.
 	Durations DurationStatus `json:",omitempty"`
-	// PlainTypes names the ordinal types whose rules the model breaks, and which package verify has
+	// PlainTypes names the ordinal types whose rules the model breaks, and which package plan has
 	// searched as plain ranges instead. No property holds in such a result.
 	PlainTypes []string `json:",omitempty"`
 	// PlainCause is the file and line at which it breaks them.
@@ -112,10 +112,10 @@ type PropertyResult struct {
 	// Shortest says how many traces like this there are, if that was asked and
 	// the search went far enough to know it.
 	Shortest *Shortest
-	// CausedBy is a flag without which the property holds. Package verify sets it
+	// CausedBy is a flag without which the property holds. Package verdict sets it
 	// on at most one of several violations.
 	CausedBy string
-	// FoundWith is the fault under which alone package verify found the trace, after the search of
+	// FoundWith is the fault under which alone package verdict found the trace, after the search of
 	// all faults had stopped. Other faults may then allow a shorter one.
 	FoundWith string `json:",omitempty"`
 	// MayBeLonger says that a leap has led to the trace, so that a shorter one may exist.

@@ -1,7 +1,7 @@
 package checker
 
 // A Variation is a check that differs from the user's in a value that the user left at its default, and
-// that has a violation which this default hides. Package verify plans it again to show that run.
+// that has a violation which this default hides. Package plan makes it again to show that run.
 type Variation struct {
 	Flags string // what it changes, as the user would type it: "--clients 3"
 	Keep  string // the flags that state the default: "--clients 2"

@@ -19,6 +19,11 @@ type Evidence struct {
 	Own *checker.Result
 	// Further holds the results of related searches, in the order in which they ran.
 	Further []Finding
+	// Hidden is the result of a variation that has a violation which a default of the request hides, or nil.
+	// See [checker.Result.Varied].
+	Hidden *checker.Result
+	// Stopped is the limit that has ended a search which any pass needs, or nil.
+	Stopped *checker.Limit
 	// Gaps say why the searches do not answer the request, even if they find nothing.
 	Gaps []checker.Gap
 }
@@ -51,6 +56,9 @@ const (
 	SameRuns  Runs = iota
 	FewerRuns      // as with fewer faults; only its violations count
 	MoreRuns       // as with faults of any length; only what holds in it counts
+	// OtherRuns are those of another model with other properties, such as the client's loop for --outage.
+	// Such findings are not mixed with other kinds.
+	OtherRuns
 )
 
 // Decide turns evidence into a result. It runs no search, and does not change its argument.
@@ -63,9 +71,20 @@ func Decide(e Evidence) (res *checker.Result, source int) {
 	if e.Own == nil {
 		return &checker.Result{Verdict: checker.Incomplete}, -1
 	}
+	if len(e.Further) > 0 && e.Further[0].Runs == OtherRuns {
+		return e.worstOfModels()
+	}
+
 	gaps := slices.Concat(e.Own.Gaps, e.Gaps)
 	e.Own = e.Own.WithoutGaps()
 	res, source = e.decideSearches()
+
+	switch {
+	case e.Hidden != nil:
+		res = withViolation(res, e.Hidden)
+	case e.Stopped != nil:
+		return endedAt(res, e.Stopped), source
+	}
 	return WithGaps(res, gaps...), source
 }
 
@@ -124,7 +143,7 @@ func (e Evidence) resultOf(source int) *checker.Result {
 func (e Evidence) dropUnproved(res *checker.Result, ofDurations bool) {
 	res.Properties = slices.Clone(res.Properties)
 	for i, p := range res.Properties {
-		proved := decisionOf(e.Own, p.Name) == checker.Holds || e.holdsAsAsked(p.Name)
+		proved := e.Own.Decision(p.Name) == checker.Holds || e.holdsAsAsked(p.Name)
 		if ofDurations {
 			proved = e.holdsWithDurations(p.Name)
 		}
@@ -167,7 +186,7 @@ func (e Evidence) needsDurations(asked *checker.Result) bool {
 	case e.Durations == NotNeeded:
 		return false
 	case asked.Verdict == checker.Unsafe:
-		holds := func(property string) bool { return decisionOf(asked, property) == checker.Holds }
+		holds := func(property string) bool { return asked.Decision(property) == checker.Holds }
 		return e.dataDecision(asked) == checker.Holds || slices.ContainsFunc(e.MustHold, holds)
 	}
 	return hasDecision(asked, checker.Holds)
@@ -234,14 +253,14 @@ func (e Evidence) holdsAsAsked(property string) bool {
 func (e Evidence) holdsWithDurations(property string) bool {
 	return slices.ContainsFunc(e.Further, func(f Finding) bool {
 		// A model may declare a property only for untimed checks, so a complete search need not list it.
-		unrefuted := f.isComplete() && decisionOf(f.Result, property) != checker.Violated
+		unrefuted := f.isComplete() && f.Result.Decision(property) != checker.Violated
 		return f.OfDurations && (f.proves(property) || unrefuted)
 	})
 }
 
 // proves reports whether a property holds in a search that has every run of the request.
 func (f Finding) proves(property string) bool {
-	return f.Result != nil && f.Runs != FewerRuns && decisionOf(f.Result, property) == checker.Holds
+	return f.Result != nil && f.Runs != FewerRuns && f.Result.Decision(property) == checker.Holds
 }
 
 // isComplete reports whether the search has the runs of its request, and decided all its properties.
@@ -326,15 +345,6 @@ func (e Evidence) dataDecision(res *checker.Result) checker.Decision {
 
 func hasDecision(res *checker.Result, d checker.Decision) bool {
 	return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Decision == d })
-}
-
-func decisionOf(res *checker.Result, property string) checker.Decision {
-	for _, p := range res.Properties {
-		if p.Name == property {
-			return p.Decision
-		}
-	}
-	return checker.Undecided
 }
 
 // UndecidedDataLoss returns the undecided properties about lost data, or nil if one is violated already.

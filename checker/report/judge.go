@@ -61,7 +61,7 @@ func (c *Compared) againstExpectation() Judgement {
 	j.Differences = c.differences(j.Properties)
 
 	pending := c.pending()
-	undecided := func(w WantedProperty) bool { return decisionOf(c.Report.Result, w.Name) == checker.Undecided }
+	undecided := func(w WantedProperty) bool { return c.Report.Result.Decision(w.Name) == checker.Undecided }
 	j.Unfinished = pending != "" || c.lacksVerdict() || slices.ContainsFunc(j.Properties, undecided)
 	if j.Differences == nil {
 		j.Untested = cmp.Or(pending, c.whyNoPass(j.Properties))
@@ -110,7 +110,7 @@ func (c *Compared) differences(wanted []WantedProperty) (all []Difference) {
 	}
 
 	for _, w := range wanted {
-		got := decisionOf(res, w.Name)
+		got := res.Decision(w.Name)
 		if got != checker.Undecided && got.String() != w.Decision {
 			all = append(all, Difference{Severity: Error, From: "suite", Kind: "property", Name: w.Name, Want: w.Decision, Got: got.String()})
 		}

@@ -23,7 +23,7 @@ func holdToQuestion(ctx context.Context, c *plan.Plan, res *checker.Result) (*ch
 	if mayPass(c, res) {
 		gaps, limit := Gaps(ctx, c, res)
 		if limit != nil {
-			return endedAt(res, limit), nil
+			return decide(report.Evidence{Own: res, Stopped: limit}), nil
 		}
 		res = report.WithGaps(res, slices.Concat(c.Request.Gaps, gaps)...)
 	}
@@ -57,11 +57,11 @@ func SearchDefaults(ctx context.Context, c *plan.Plan, res *checker.Result) (*ch
 			return nil, err
 		case found == nil:
 		case found.Verdict != checker.Unsafe:
-			return endedAt(res, found.Limit), nil
+			return decide(report.Evidence{Own: res, Stopped: found.Limit}), nil
 		case found.Varied.Stuck && promise != nil: // a gate on data accepts that, so the job still matters
-			res = report.WithGaps(withViolation(res.WithoutGaps(), found), res.Gaps...)
+			res = decide(report.Evidence{Own: res, Hidden: found})
 		default:
-			return withViolation(res.WithoutGaps(), found), nil
+			return decide(report.Evidence{Own: res.WithoutGaps(), Hidden: found}), nil
 		}
 	}
 
@@ -70,7 +70,7 @@ func SearchDefaults(ctx context.Context, c *plan.Plan, res *checker.Result) (*ch
 	}
 	gaps, limit, err := tryLongJob(ctx, c, promise)
 	if limit != nil {
-		return endedAt(res, limit), err
+		return decide(report.Evidence{Own: res, Stopped: limit}), err
 	}
 	return report.WithGaps(res, gaps...), err
 }
@@ -112,46 +112,4 @@ func searchesFor(c *plan.Plan, res *checker.Result, promise Promise) (all []requ
 		all = append(all, request.TrustProperties)
 	}
 	return slices.DeleteFunc(all, func(assumed request.Trust) bool { return defaultsToTry(c)&assumed == 0 })
-}
-
-// withViolation returns the result of a variation, which has one violated property, with the other
-// properties of the user's own check. Those keep their decisions only if the variation adds no runs.
-func withViolation(own, varied *checker.Result) *checker.Result {
-	violation := varied.Properties[0]
-	res := new(*varied)
-	if res.PlainTypes == nil { // it has found what it was looking for
-		res.Limit = nil
-	}
-	res.Properties = nil
-	for _, q := range own.Properties {
-		switch {
-		case q.Name == violation.Name:
-			q = violation
-		case !varied.Varied.Stuck:
-			q = checker.PropertyResult{Name: q.Name, Kind: q.Kind}
-		case q.Decision != checker.Holds:
-			q.Unproved = false
-		}
-		res.Properties = append(res.Properties, q)
-	}
-	if !res.Violates(violation.Name) {
-		res.Properties = append(res.Properties, violation)
-	}
-	return res
-}
-
-// endedAt returns a result that promises nothing, because a search that it needs has ended at a limit.
-func endedAt(res *checker.Result, limit *checker.Limit) *checker.Result {
-	open := new(*res.WithoutGaps())
-	open.Limit = &checker.Limit{Kind: limit.Kind, Value: limit.Value, Depth: -1}
-	if open.Verdict == checker.Safe {
-		open.Verdict = checker.Incomplete
-	}
-	open.Properties = slices.Clone(open.Properties)
-	for i, q := range open.Properties {
-		if q.Decision == checker.Holds {
-			open.Properties[i].Decision = checker.Undecided
-		}
-	}
-	return open
 }

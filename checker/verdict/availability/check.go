@@ -296,8 +296,9 @@ func (q requirement) check(ctx context.Context, c *plan.Plan, figures *report.Av
 		return nil, "", answer.Err
 	}
 	res := answer.Result
-	if q.property == failsOver && confirmed.outcome == unconfirmed {
-		res = withoutSafe(res, confirmed.limit)
+	if q.property == failsOver && confirmed.outcome == unconfirmed && res.Verdict == checker.Safe {
+		// That SAFE rests on a declaration which a limit has left unconfirmed.
+		res, _ = report.Decide(report.Evidence{Own: res, Stopped: confirmed.limit})
 	}
 	if q.property == failsOver {
 		res = confirmed.withGap(res)
@@ -383,27 +384,27 @@ func outageAdvice(decided []report.Requirement, productRemedy string) (notes []s
 	return notes
 }
 
-// merge returns the first report with the worst verdict, and adds the properties of the other
-// reports to it. A SAFE rests on all the models, so it also gets their assumptions.
+// merge returns the report whose result [report.Decide] chooses, with what the others decided. A SAFE
+// rests on all the models, so it also gets their assumptions.
 func merge(reports []*report.Report) *report.Report {
-	severity := map[checker.Verdict]int{checker.Incomplete: 1, checker.Unsafe: 2}
-	worst := slices.MaxFunc(reports, func(a, b *report.Report) int {
-		return severity[a.Result.Verdict] - severity[b.Result.Verdict]
-	})
+	evidence := report.Evidence{Own: reports[0].Result}
+	for _, other := range reports[1:] {
+		evidence.Further = append(evidence.Further, report.Finding{Result: other.Result, Runs: report.OtherRuns})
+	}
+	res, source := report.Decide(evidence)
+	worst := reports[source+1]
+
+	for _, added := range res.Properties[len(worst.Result.Properties):] {
+		hasIt := func(r *report.Report) bool {
+			return slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == added.Name })
+		}
+		worst.Meanings[added.Name] = reports[slices.IndexFunc(reports, hasIt)].Meanings[added.Name]
+	}
+	worst.Result = res
 
 	for _, other := range reports {
-		for _, property := range other.Result.Properties {
-			sameName := func(own checker.PropertyResult) bool { return own.Name == property.Name }
-			if slices.ContainsFunc(worst.Result.Properties, sameName) {
-				continue
-			}
-			property.Trace = nil // its steps belong to another model
-			worst.Result.Properties = append(worst.Result.Properties, property)
-			worst.Meanings[property.Name] = other.Meanings[property.Name]
-		}
-
 		for _, text := range other.Assumptions {
-			if worst.Result.Verdict == checker.Safe && !slices.Contains(worst.Assumptions, text) {
+			if res.Verdict == checker.Safe && !slices.Contains(worst.Assumptions, text) {
 				worst.Assumptions = append(worst.Assumptions, text)
 			}
 		}

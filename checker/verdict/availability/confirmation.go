@@ -138,22 +138,6 @@ func (c Confirmation) notes() []string {
 // errUnconfirmed says why a declared takeover time is unknown if a limit has ended its confirmation.
 var errUnconfirmed = errors.New("its search did not finish")
 
-// withoutSafe makes the result of a takeover's loop undecided if it is SAFE, since that rests on a
-// declaration which a limit has left unconfirmed.
-func withoutSafe(res *checker.Result, limit *checker.Limit) *checker.Result {
-	if res.Verdict != checker.Safe {
-		return res
-	}
-	open := *res
-	open.Verdict = checker.Incomplete
-	open.Limit = limit
-	open.Properties = slices.Clone(res.Properties)
-	for i := range open.Properties {
-		open.Properties[i].Decision = checker.Undecided
-	}
-	return &open
-}
-
 // blockedNote explains the figures of [setBlocked].
 const blockedNote = "in this model no other client gets the lock within 24h of its holder's crash; " +
 	"look for a rule that `restarts` the expiry, or a condition that stops it"

@@ -1,21 +1,3 @@
-// Package advice is the stage Advise, with the packages below it. It explains a result: which flag or
-// faults cause a violation, at which size it occurs, and which run illustrates a SAFE. It does so by
-// checking related requests.
-//
-// For a violation, the stage finds the faults that it needs, then the fix (package repair) and the faults
-// that remain with it (exposure), any second finding, and the limits on durations (limits). The candidates
-// for a fix are the repairs of the catalogue entry, or else the model's repair annotations. If a check is
-// larger than usual, [Smallest] first shrinks it. A long result also gets the list of repairs, and a replay
-// of the trace under the first that works. Package probe requests each trial, and caches its answer.
-//
-// An analysis keeps to these rules:
-//
-//   - It returns facts in a type of package report, each in a field of its own. Package describe writes
-//     the sentences. If a stored file has only the text, that is parsed once, where the file is loaded.
-//   - Each warning, limit and promise holds a [report.Claim], which a test runs as a check of its own.
-//   - It reads a lock's restrictions, exemptions and repairs from [subject.Describe]. Arguments about a
-//     spec's rules, such as caveat.Coverage and the proofs, apply only to the library's own files, and not
-//     to a copy.
-//   - A second finding gets its report from [report.Report.Showing]. That copies only named fields, so a
-//     format words and draws it like the first, and a new field does not leak into it.
+// Package cause explains a result by checking related requests: which faults a violation needs, at which
+// size it occurs, and which run illustrates a SAFE.
 package cause
