@@ -1,4 +1,4 @@
-# Which loop models describe which entries; see group in checker/verify/internal/advice/availability.
+# Which loop models describe which entries; see group in checker/verdict/availability.
 # Durations are expressions over those of the entry's spec, and over the group's options.
 
 - entries: [k8s-lease, k8s-lease-fencing, k8s-lease-early-release]

@@ -165,7 +165,7 @@ func validateValues(c *suite.Check, t *plan.Target) (errs suite.ErrorList) {
 	return errs
 }
 
-// locate attributes an error of package verify to a position in the suite.
+// locate attributes an error of package plan to a position in the suite.
 func locate(c *suite.Check, err error) *suite.Error {
 	if e, ok := errors.AsType[*request.ModelError](err); ok {
 		for _, d := range e.Diagnostics {

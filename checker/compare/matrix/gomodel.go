@@ -13,7 +13,7 @@ import (
 	"lockcheck/checker/request"
 )
 
-// A goModel is the model of a column that has no [verify.Target]. It has no parameters and no
+// A goModel is the model of a column that has no [plan.Target]. It has no parameters and no
 // durations, so its cells differ only in their faults.
 type goModel struct {
 	name    string
@@ -41,10 +41,10 @@ func (c *column) name() string {
 	return c.Name
 }
 
-// FaultKinds is [verify.Target.FaultKinds] for a column of either language.
+// FaultKinds is [plan.Target.FaultKinds] for a column of either language.
 func (c *column) FaultKinds() []string { return c.FaultKindsWith(nil) }
 
-// FaultKindsWith is [verify.Target.FaultKindsWith] for a column of either language.
+// FaultKindsWith is [plan.Target.FaultKindsWith] for a column of either language.
 func (c *column) FaultKindsWith(params map[string]string) (kinds []string) {
 	if c.goModel == nil {
 		return c.Target.FaultKindsWith(params)
@@ -55,7 +55,7 @@ func (c *column) FaultKindsWith(params map[string]string) (kinds []string) {
 	return kinds
 }
 
-// Exempts is [verify.Target.Exempts] for a column of either language.
+// Exempts is [plan.Target.Exempts] for a column of either language.
 func (c *column) Exempts(kind string) bool { return c.goModel == nil && c.Target.Exempts(kind) }
 
 // addGoRow adds the cells of a Go model. A note states its bounds, because no command can list them.

@@ -122,7 +122,7 @@ func (c check) leftOut() (texts []string) {
 	return texts
 }
 
-// omissions returns the caveat for [Check.leftOut], or nil.
+// omissions returns the caveat for [check.leftOut], or nil.
 func (c check) omissions() report.CaveatList {
 	texts := c.leftOut()
 	if texts == nil {

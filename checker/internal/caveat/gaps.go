@@ -55,12 +55,12 @@ func GapsOfFigures(ctx context.Context, config *subject.Config) []checker.Gap {
 	return nil
 }
 
-// isMissedRace reports whether a reason that [Check.vacuity] gives is a hazard which the search never reached.
+// isMissedRace reports whether a reason that [check.vacuity] gives is a hazard which the search never reached.
 func isMissedRace(why string) bool {
 	return !slices.Contains([]string{"", report.OneClient, report.NoWrite, report.Unjudged}, why)
 }
 
-// vacuousGap returns the gap of a SAFE for a reason that [Check.vacuity] gives, or nil.
+// vacuousGap returns the gap of a SAFE for a reason that [check.vacuity] gives, or nil.
 func (c check) vacuousGap(safe *checker.Result, why string) []checker.Gap {
 	if why == report.Unjudged {
 		return []checker.Gap{gapOfWarning(checker.GapVacuous, c.unjudged(safe)[0])}
@@ -95,7 +95,7 @@ func gapOfWarning(kind checker.GapKind, warning report.Caveat) checker.Gap {
 	return checker.Gap{Kind: kind, Why: clause(problem), Fix: clause(warning.Fix)}
 }
 
-// gapOfVacuity is [Check.vacuousGap] for the reasons that need no result.
+// gapOfVacuity is [check.vacuousGap] for the reasons that need no result.
 func (c check) gapOfVacuity(why string) []checker.Gap {
 	gap := checker.Gap{Kind: checker.GapVacuous, Why: why}
 	switch why {

@@ -145,7 +145,7 @@ func (c check) flagsToUse() []flagToUse {
 	}
 }
 
-// unusedFlags returns those of [Check.flagsToUse] that the user typed, and that would matter with their second flag.
+// unusedFlags returns those of [check.flagsToUse] that the user typed, and that would matter with their second flag.
 func (c check) unusedFlags() []flagToUse {
 	if c.Request.Literal || c.Implied {
 		return nil

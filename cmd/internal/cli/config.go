@@ -10,7 +10,7 @@ import (
 	"lockcheck/model/textfile"
 )
 
-// maxConfig is the size of the largest file that package verify accepts.
+// maxConfig is the size of the largest file that the config reader accepts.
 const maxConfig = 4 << 20
 
 // readConfigFiles protects the files of --config and reads them. That happens once for

@@ -18,7 +18,7 @@ import (
 	"lockcheck/specs"
 )
 
-// An Origin says where a model is. Its fields are those of verify.Target.
+// An Origin says where a model is. Its fields are those of plan.Target.
 type Origin struct {
 	Name      string
 	Fsys      fs.FS

@@ -21,7 +21,7 @@ const MostBytes = 8 * maxSource // JSON escapes a byte with up to six
 type Engine struct {
 	// MaxStates bounds every search; 0 means [MostStates].
 	MaxStates int64
-	// Memory bounds the states of a search, in bytes; 0 is the default of package verify.
+	// Memory bounds the states of a search, in bytes; 0 is the default of package plan.
 	Memory int64
 	// Timeout ends a search as INCOMPLETE; 0 means no limit.
 	Timeout time.Duration

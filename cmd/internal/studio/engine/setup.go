@@ -40,7 +40,7 @@ func (s *Setup) target() (*plan.Target, error) {
 	return plan.FromText(sourceName, s.Source), nil
 }
 
-// validate checks what package verify does not: sizes, and the spelling of timing.
+// validate checks what package plan does not: sizes, and the spelling of timing.
 func (r *CheckRequest) validate(maxStates int64) error {
 	for _, flag := range slices.Sorted(maps.Keys(r.Setup.Params)) {
 		if max(len(flag), len(r.Setup.Params[flag])) > maxValue {
