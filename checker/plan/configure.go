@@ -112,7 +112,10 @@ func (t *Target) planWithPlainTokens(req request.Request, invalid error) (*Plan,
 func (t *Target) newPlan(req request.Request, c Change) (*Plan, error) {
 	p := t.blankPlan(req)
 	p.label = c.Task
-	return p, p.configure(c, nil)
+	if err := p.configure(c, nil); err != nil {
+		return nil, err
+	}
+	return p, nil
 }
 
 // blankPlan returns a plan for [Plan.configure] that has no relatives.

@@ -41,7 +41,9 @@ func (p *Plan) With(change Change) (*Plan, error) {
 	derived.probe = change.Probe
 	derived.advisory = change.Advisory
 	derived.onlyHarms = change.OnlyHarms
-	err = derived.configure(change, (*Plan).adoptRelative)
+	if err := derived.configure(change, (*Plan).adoptRelative); err != nil {
+		return nil, err
+	}
 
 	// A caller that tries one set of faults usually tries others, so a shared program pays off. But a
 	// budget, as in pause=1, adds a counter to the model, which only probes share across faults.
@@ -53,7 +55,7 @@ func (p *Plan) With(change Change) (*Plan, error) {
 	if p.Typed.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
 		derived.Typed.MaxStates = p.Typed.MaxStates
 	}
-	return derived, err
+	return derived, nil
 }
 
 // loopPlan returns the timed check of the loop that a change names, with p's limits.
