@@ -27,7 +27,10 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/klog/v2"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -109,15 +112,15 @@ func mustParse(t *testing.T, text string) time.Duration {
 
 func recommend(t *testing.T, options []verify.Option) *report.Recommendation {
 	t.Helper()
-	target, err := verify.Open("k8s")
+	target, err := plan.Open("k8s")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Plan(verify.NewRequest(options...))
+	p, err := verdict.Plan(target, verify.NewRequest(options...))
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := p.Tolerances(t.Context())
+	found, err := advice.Tolerances(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,6 +13,9 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/klog/v2"
 
+	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -82,16 +85,16 @@ func TestClientGoOutageAndFailover(t *testing.T) {
 	seconds := func(n int) time.Duration { return time.Duration(n) * time.Second }
 	for _, s := range [][3]int{{15, 10, 2}, {60, 40, 10}, {137, 107, 26}} {
 		config := leaderelection.LeaderElectionConfig{LeaseDuration: seconds(s[0]), RenewDeadline: seconds(s[1]), RetryPeriod: seconds(s[2])}
-		target, err := verify.Open("k8s")
+		target, err := plan.Open("k8s")
 		if err != nil {
 			t.Fatal(err)
 		}
-		p, err := target.Plan(verify.NewRequest(verify.Timed(), verify.Param("lease-duration", config.LeaseDuration),
+		p, err := verdict.Plan(target, verify.NewRequest(verify.Timed(), verify.Param("lease-duration", config.LeaseDuration),
 			verify.Param("renew-deadline", config.RenewDeadline), verify.Param("retry-period", config.RetryPeriod)))
 		if err != nil {
 			t.Fatal(err)
 		}
-		found, err := p.Tolerances(t.Context())
+		found, err := advice.Tolerances(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,9 +10,11 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/advice"
 	"lockcheck/checker/locksim"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
@@ -58,15 +60,15 @@ var modelFaults = map[locksim.Fault]string{
 }
 
 // plan prepares a check of the model. Only in a timed one do durations count.
-func (p product) plan(t *testing.T, faults string, property locksim.Property, timed bool, more params) *verify.Plan {
+func (p product) plan(t *testing.T, faults string, property locksim.Property, timed bool, more params) *plan.Plan {
 	t.Helper()
-	target, err := verify.Open(p.entry)
+	target, err := plan.Open(p.entry)
 	noError(t, err)
 	r := request.Request{Params: maps.Clone(p.params), Faults: faults, Properties: []string{string(property)}, Timed: timed}
 	maps.Copy(r.Params, more)
-	plan, err := target.Plan(r)
+	planned, err := verdict.Plan(target, r)
 	noError(t, err)
-	return plan
+	return planned
 }
 
 // explore runs the library with one kind of fault. That may be too little for a
@@ -83,11 +85,11 @@ func (p product) explore(t *testing.T, kind locksim.Fault, durations ...time.Dur
 
 // compare fails if the model is SAFE and the code is not. The reverse is allowed,
 // since a model covers more timings.
-func compare(t *testing.T, plan *verify.Plan, v *locksim.Violation) {
+func compare(t *testing.T, p *plan.Plan, v *locksim.Violation) {
 	t.Helper()
-	r, err := plan.Check(t.Context())
+	r, err := verdict.Check(t.Context(), p)
 	noError(t, err)
-	t.Logf("%-17s timed: %-5t  model: %-6s  code violates: %t", plan.Request.Properties[0], plan.Request.Timed, r.Result.Verdict, v != nil)
+	t.Logf("%-17s timed: %-5t  model: %-6s  code violates: %t", p.Request.Properties[0], p.Request.Timed, r.Result.Verdict, v != nil)
 	if v != nil && r.Result.Verdict != checker.Unsafe {
 		t.Errorf("the model is %s, but in the real library %s", r.Result.Verdict, v)
 	}
@@ -128,8 +130,8 @@ func TestModelTolerances(t *testing.T) {
 					if p.entry == "k8s-lease" { // the last write comes just before a renewal
 						p.setup, p.options = eagerFollower(p.params["release"] != ""), locksim.Options{Lease: clientGoLease, Hold: 3999 * time.Millisecond}
 					}
-					threshold, err := p.plan(t, fault+"=1", property, true, nil).Threshold(t.Context(),
-						verify.Range{Flag: "max-" + fault, To: "1m", Step: margin.String()})
+					threshold, err := advice.Threshold(t.Context(), p.plan(t, fault+"=1", property, true, nil),
+						advice.Range{Flag: "max-" + fault, To: "1m", Step: margin.String()})
 					noError(t, err)
 					limit, err := time.ParseDuration(threshold.FirstUnsafe)
 					noError(t, err)
