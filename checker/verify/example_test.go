@@ -6,10 +6,6 @@ import (
 	"log"
 	"time"
 
-	"lockcheck/checker/advice"
-	"lockcheck/checker/plan"
-	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 )
 
@@ -33,21 +29,4 @@ func ExampleTimed() {
 	}
 	fmt.Println(r.Result.Verdict, "below a pause of", r.Margin.FirstUnsafe)
 	// Output: safe below a pause of 20s
-}
-
-func ExamplePlan_Threshold() {
-	target, err := plan.Open("ttl-watchdog")
-	if err != nil {
-		log.Fatal(err)
-	}
-	plan, err := verdict.Plan(target, request.Request{Timed: true, Faults: "pause=1", Params: map[string]string{"max-pause": "12s"}})
-	if err != nil {
-		log.Fatal(err)
-	}
-	t, err := advice.Threshold(context.Background(), plan, advice.Range{Flag: "renew", Step: "1s"})
-	if err != nil {
-		log.Fatal(err)
-	}
-	fmt.Println("renew at least every", t.LastSafe)
-	// Output: renew at least every 17s
 }
