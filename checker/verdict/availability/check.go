@@ -299,6 +299,7 @@ func (q requirement) check(ctx context.Context, c *plan.Plan, figures *report.Av
 	if q.property == failsOver && confirmed.outcome == unconfirmed && res.Verdict == checker.Safe {
 		// That SAFE rests on a declaration which a limit has left unconfirmed.
 		res, _ = report.Decide(report.Evidence{Own: res, Stopped: confirmed.limit})
+		res.Limit = confirmed.limit // with the depth that the confirmation has reached
 	}
 	if q.property == failsOver {
 		res = confirmed.withGap(res)
