@@ -9,9 +9,16 @@ import (
 )
 
 func TestUnconfirmedTakeoverIsNeverSafe(t *testing.T) {
-	limit := &checker.Limit{}
-	safe := &checker.Result{Verdict: checker.Safe, Properties: []checker.PropertyResult{{Decision: checker.Holds}}}
-	open := withoutSafe(safe, limit)
+	limit := &checker.Limit{Kind: checker.LimitStates, Depth: 6}
+	unconfirmedWith := func(loop *checker.Result) *checker.Result {
+		scriptLoops(t, loop.Verdict).result = loop
+		lock := declaring(t, byLease, "max-failover=40s")
+		r, _, err := requirements(&lock.Request)[0].check(t.Context(), faked(lock), &report.Availability{}, stoppedBy(limit))
+		return noError(r, err).Result
+	}
+
+	safe := &checker.Result{Verdict: checker.Safe, Properties: []checker.PropertyResult{{Name: failsOver, Decision: checker.Holds}}}
+	open := unconfirmedWith(safe)
 	if open.Verdict != checker.Incomplete || open.Limit != limit || open.Properties[0].Decision != checker.Undecided {
 		t.Errorf("got %+v", open)
 	}
@@ -19,7 +26,7 @@ func TestUnconfirmedTakeoverIsNeverSafe(t *testing.T) {
 		t.Errorf("the original, which may be cached, became %+v", safe)
 	}
 
-	if got := withoutSafe(&checker.Result{Verdict: checker.Unsafe}, limit); got.Verdict != checker.Unsafe {
+	if got := unconfirmedWith(&checker.Result{Verdict: checker.Unsafe}); got.Verdict != checker.Unsafe {
 		t.Errorf("a violation became %v", got.Verdict)
 	}
 }

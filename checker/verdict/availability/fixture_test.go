@@ -130,10 +130,10 @@ func faked(c *subject.Config) *plan.Plan {
 	return p
 }
 
-// loopEngine gives each search of a loop a fixed verdict. The figures of a survey come from its zone graph,
+// loopEngine gives each search of a loop a fixed result. The figures of a survey come from its zone graph,
 // so they stay real.
 type loopEngine struct {
-	verdict  checker.Verdict
+	result   *checker.Result
 	searched []*plan.Plan
 	settings plan.Settings // of the last search
 }
@@ -141,13 +141,13 @@ type loopEngine struct {
 func (e *loopEngine) Run(_ context.Context, loop *plan.Plan, s plan.Settings) (*checker.Result, error) {
 	e.searched = append(e.searched, loop)
 	e.settings = s
-	return &checker.Result{Verdict: e.verdict}, nil
+	return e.result, nil
 }
 
 // scriptLoops replaces the engine of every loop until the test ends. All plans share the targets of the
 // loops, so that test must not be parallel.
 func scriptLoops(t *testing.T, verdict checker.Verdict) *loopEngine {
-	engine := &loopEngine{verdict: verdict}
+	engine := &loopEngine{result: &checker.Result{Verdict: verdict}}
 	lock := faked(&subject.Config{})
 	for _, file := range noError(fs.Glob(specs.Loops(), "loop/*.murphi")) {
 		target := noError(lock.With(plan.Change{Loop: file})).Target
