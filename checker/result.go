@@ -50,6 +50,9 @@ type Result struct {
 	Gaps []Gap `json:",omitempty"`
 	// Varied is set if the violation, the counts and the rules are those of a variation of the check.
 	Varied *Variation `json:",omitempty"`
+	// Shortfalls are the searches behind the request's defaults that have run out, and found nothing.
+	Shortfalls []Shortfall `json:",omitempty"`
+
 	// Sliced says that the counts are those of a slice: see [Options.SliceAfter].
 	Sliced bool
 	// WithoutStalls says that package plan has proved the properties on a slice that also forgets who
@@ -115,7 +118,7 @@ type PropertyResult struct {
 	// CausedBy is a flag without which the property holds. Package verdict sets it
 	// on at most one of several violations.
 	CausedBy string
-	// FoundWith is the fault under which alone package verdict found the trace, after the search of
+	// FoundWith is "none", or the fault under which alone package verdict found the trace, after the search of
 	// all faults had stopped. Other faults may then allow a shorter one.
 	FoundWith string `json:",omitempty"`
 	// MayBeLonger says that a leap has led to the trace, so that a shorter one may exist.

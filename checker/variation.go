@@ -14,6 +14,17 @@ type Variation struct {
 	Timed bool `json:",omitempty"`
 	// Untimed says that it drops the durations which an untimed request gives.
 	Untimed bool `json:",omitempty"`
-	// Stuck says that it has the rules of a timed check without their delays, and looks for a stuck lock.
+	// Stuck says that it looks for a stuck lock behind a timed check, without the delays.
 	Stuck bool `json:",omitempty"`
+	// TimedRules says that it does so with the rules of the timed check, where those differ.
+	TimedRules bool `json:",omitempty"`
+}
+
+// A Shortfall says how far a search behind a default got before it ran out of its budget.
+type Shortfall struct {
+	With string // what it tried: "3 clients"
+	// Clear has the smaller sets of faults under which it was complete, such as "none" and "pause".
+	Clear []string `json:",omitempty"`
+	// EachAlone says that Clear has each of the check's faults.
+	EachAlone bool `json:",omitempty"`
 }

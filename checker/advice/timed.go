@@ -54,7 +54,8 @@ func (b adviceBuilder) addTimedAdvice(ctx context.Context, small *plan.Plan) err
 // addTimedResult sets r.Bounded after an untimed UNSAFE, if the request or the model has durations.
 func (b adviceBuilder) addTimedResult(ctx context.Context) error {
 	r := b.report
-	if r.Result.Verdict != checker.Unsafe {
+	keepsDurations := r.Result.Varied != nil && r.Result.Varied.Stuck
+	if r.Result.Verdict != checker.Unsafe || keepsDurations {
 		return nil
 	}
 

@@ -114,7 +114,7 @@ func smallerRequests(p *plan.Plan, req request.Request) (all []request.Request) 
 
 	flagAddsFault := request.HasSizedFault(&req) // --faults cannot remove that one
 	if len(p.Settings.Faults) > 1 && !flagAddsFault {
-		req.Faults = p.EachFault()[0]
+		req.Faults = p.FaultsByLikelihood()[0].String()
 		all = append(all, req)
 	}
 	return all

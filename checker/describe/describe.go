@@ -190,7 +190,14 @@ func exactCommand(p *plan.Plan, n int) string {
 
 // noteVariation tells the reader of a report why it is not about the default that the request has.
 func noteVariation(r *report.Report) {
-	r.Notes = slices.Insert(r.Notes, 0, report.VariationNote(r.Result.Varied))
+	varied := r.Result.Varied
+	note := report.VariationNote(varied)
+	if varied.Stuck {
+		r.IgnoredTimers = false // they allow the run
+	} else if r.UpholdsSomething() {
+		note += ", and what holds was decided with that"
+	}
+	r.Notes = slices.Insert(r.Notes, 0, note)
 }
 
 // Variant describes the check with a result, or only its request if res is nil.

@@ -32,8 +32,10 @@ type Change struct {
 	// untimed check drops the durations that its own search ignores, and no timed check follows it.
 	OnlyHarms bool
 
-	Timed      bool     // use the durations, with no fault but Faults
-	Untimed    bool     // ignore them, likewise
+	Timed   bool // use the durations, with no fault but Faults
+	Untimed bool // ignore them, likewise
+	// TimedRules gives an untimed check the rules of a timed one, by making its `--! timing` constant true.
+	TimedRules bool
 	Safety     bool     // neither a proof nor fairness
 	Properties []string // instead of the request's properties and invariants
 	Cover      string   // search for this cover instead
@@ -45,8 +47,13 @@ type Change struct {
 
 // WithFaults returns the change to exactly these faults. The sizes that flags such as --pause
 // give are kept, but not their faults.
-func WithFaults(c *subject.Config, list string) Change {
-	change := Change{Faults: list, Timed: c.Request.Timed, Durations: map[string]string{}}
+func WithFaults(c *subject.Config, list string) Change { return Change{}.Under(c, list) }
+
+// Under returns the change together with [WithFaults].
+func (change Change) Under(c *subject.Config, list string) Change {
+	change.Faults = list
+	change.Timed = c.Request.Timed && !change.Untimed
+	change.Durations = subject.Merged(change.Durations, nil)
 	for _, f := range c.SingleFaults() {
 		for _, flag := range subject.SizeFlags(c.Model, f.Kind) {
 			change.Durations[flag] = f.Length
@@ -55,11 +62,12 @@ func WithFaults(c *subject.Config, list string) Change {
 	return change
 }
 
-// ChangeOf returns the change that gives a variation, other than one that is Stuck.
+// ChangeOf returns the change that gives a variation.
 func ChangeOf(v *checker.Variation) Change {
 	return Change{
 		Task: v.Flags, Safety: true, Advisory: true,
-		Params: v.Params, Durations: v.Durations, Faults: v.Faults, Properties: v.Properties, Timed: v.Timed, OnlyHarms: v.Untimed,
+		Params: v.Params, Durations: v.Durations, Faults: v.Faults, Properties: v.Properties,
+		Timed: v.Timed, OnlyHarms: v.Untimed, Untimed: v.Stuck, TimedRules: v.TimedRules,
 	}
 }
 

@@ -28,6 +28,9 @@ func (p *Plan) With(change Change) (*Plan, error) {
 	if change.Force && target.Entry != nil {
 		target = target.withEntryParams(change.Params)
 	}
+	if change.TimedRules {
+		target = target.withTimedRules()
+	}
 	if change.Extend != nil || change.Edit != nil { // no other plan can share an edited model
 		return target.newPlan(req, change)
 	}

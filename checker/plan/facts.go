@@ -55,21 +55,15 @@ func (p *Plan) ExceedsDefault(flag string) bool {
 	return valueErr == nil && standardErr == nil && value > standard
 }
 
-// EachFault returns each of the plan's faults, or nil if it has only one. A pause comes first,
-// because every deployment has those.
-func (p *Plan) EachFault() (all []string) {
-	if len(p.Settings.Faults) < 2 {
-		return nil
-	}
+// FaultsByLikelihood returns the plan's faults. A pause comes first, because every deployment has those.
+func (p *Plan) FaultsByLikelihood() []murphi.FaultBudget {
 	byProminence := func(a, b murphi.FaultBudget) int { return words.CompareProminence(a.Kind, b.Kind) }
-	for _, f := range slices.SortedStableFunc(slices.Values(p.Settings.Faults), byProminence) {
-		if f.Kind == "pause" {
-			all = slices.Insert(all, 0, f.String())
-		} else {
-			all = append(all, f.String())
-		}
+	faults := slices.SortedStableFunc(slices.Values(p.Settings.Faults), byProminence)
+	if i := slices.IndexFunc(faults, func(f murphi.FaultBudget) bool { return f.Kind == "pause" }); i > 0 {
+		pause := faults[i]
+		faults = slices.Insert(slices.Delete(faults, i, i+1), 0, pause)
 	}
-	return all
+	return faults
 }
 
 // GivesDurations reports whether an untimed request sets durations that a timed check could use. Its

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/engine"
 )
 
 // TracePlan returns the plan on whose model the traces of res run. That is p,
@@ -64,4 +65,10 @@ func (p *Plan) Replay(violation checker.PropertyResult) (_ checker.PropertyResul
 // violates the named leads-to property.
 func (p *Plan) ConfirmLoop(property string, t *checker.Trace) (*checker.Trace, error) {
 	return p.fairness.confirmLoop(property, t)
+}
+
+// IsPossibleInTime reports whether some times for the steps of an untimed run keep all of the plan's delays.
+func (p *Plan) IsPossibleInTime(t *checker.Trace) bool {
+	run, err := engine.Replay(t, p.Model, p.Ranks)
+	return err == nil && run.SpreadTimes(p.Settings.Delay) != nil
 }

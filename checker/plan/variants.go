@@ -206,11 +206,7 @@ func (p *Plan) Searcher(res *checker.Result) *Plan {
 
 // varied returns the plan whose search has found the violation of a result with Varied.
 func (p *Plan) varied(v *checker.Variation) (*Plan, error) {
-	change := ChangeOf(v)
-	if v.Stuck {
-		change = StuckChange()
-	}
-	q, err := p.With(change)
+	q, err := p.With(ChangeOf(v))
 	if err != nil {
 		return nil, err
 	}
@@ -220,26 +216,11 @@ func (p *Plan) varied(v *checker.Variation) (*Plan, error) {
 	q.Typed.Limits = p.Typed.Limits
 	if v.Stuck { // the result lists the properties that hold in time first
 		q.Properties = slices.Concat(p.Properties, q.Properties)
-	}
-	return q, nil
-}
-
-// StuckChange gives the check on which the run of [takeover.StuckLock] can be replayed.
-func StuckChange() Change {
-	extend := func(m *syntax.Model) error {
-		SetTimingConstant(m)
-		return nil
-	}
-	return Change{Untimed: true, Safety: true, Faults: "crash=1", Properties: []string{"recoverable"}, Extend: extend}
-}
-
-// SetTimingConstant makes the `--! timing` constant of an unchecked model true.
-func SetTimingConstant(m *syntax.Model) {
-	for _, item := range m.Items {
-		if decl, isConst := item.(*syntax.ConstDecl); isConst && decl.Timing {
-			decl.Value = &syntax.Ident{Span: decl.Value.Place(), Name: "true"}
+		for _, d := range q.Settings.Durations { // they have decided that the run is possible
+			q.Used = append(slices.Clip(q.Used), d.Flag)
 		}
 	}
+	return q, nil
 }
 
 // WorstTiming returns the change to the untimed check with [caveat.WorstFaults].
@@ -260,18 +241,6 @@ func (p *Plan) InTime(forAdvice bool) (*Plan, error) {
 	}
 	timed.advisory = forAdvice
 	return timed, nil
-}
-
-// UnderFaults is [Plan.SwitchFaults] for a caller that tries each of the plan's faults in turn. One
-// program for all is then cheaper than one for each.
-func (p *Plan) UnderFaults(list string) (*Plan, error) {
-	other, err := p.SwitchFaults(list)
-	if err != nil {
-		return nil, err
-	}
-	triesSeveral := p.varies || len(p.Settings.Faults) > 1
-	other.varies = other.family == p.family && triesSeveral
-	return other, nil
 }
 
 // WithFeature returns req with a feature that is off by default turned on, unless the request decides that itself.

@@ -17,6 +17,8 @@ type Evidence struct {
 	MustHold []string
 	// Own is the result of the request's own search, which lists every property to decide.
 	Own *checker.Result
+	// Replayed are violations that searches with fewer faults have found, with traces in Own's model.
+	Replayed []checker.PropertyResult
 	// Further holds the results of related searches, in the order in which they ran.
 	Further []Finding
 	// Hidden is the result of a variation that has a violation which a default of the request hides, or nil.
@@ -76,12 +78,15 @@ func Decide(e Evidence) (res *checker.Result, source int) {
 	}
 
 	gaps := slices.Concat(e.Own.Gaps, e.Gaps)
-	e.Own = e.Own.WithoutGaps()
+	e.Own = withReplayed(e.Own.WithoutGaps(), e.Replayed)
 	res, source = e.decideSearches()
 
 	switch {
 	case e.Hidden != nil:
 		res = withViolation(res, e.Hidden)
+		if words.LosesData(e.Hidden.Properties[0].Name) { // no gate accepts that, so none needs the gaps
+			return res, source
+		}
 	case e.Stopped != nil:
 		return endedAt(res, e.Stopped), source
 	}

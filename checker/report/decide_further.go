@@ -4,30 +4,53 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/words"
 )
 
 // This file has the parts of [Decide] for results that are not of the request's own model and settings.
 
+// withReplayed returns own with further violations of the properties that it has left undecided.
+func withReplayed(own *checker.Result, violations []checker.PropertyResult) *checker.Result {
+	if violations == nil {
+		return own
+	}
+	res := new(*own)
+	res.Properties = slices.Clone(own.Properties)
+	for _, violation := range violations {
+		isOpen := func(q checker.PropertyResult) bool {
+			return q.Name == violation.Name && q.Decision == checker.Undecided
+		}
+		if i := slices.IndexFunc(res.Properties, isOpen); i >= 0 {
+			res.Properties[i] = violation
+			res.Verdict = checker.Unsafe
+		}
+	}
+	return res
+}
+
 // withViolation returns the result of a variation, which has one violated property, with the other
-// properties of the user's own check. Those keep their decisions only if the variation adds no runs.
+// properties of the user's own check. Beside a lesser harm, those that hold there still do, as they would in
+// a SAFE: the variation has been searched for lost data first.
 func withViolation(own, varied *checker.Result) *checker.Result {
 	violation := varied.Properties[0]
 	res := new(*varied)
+	res.Shortfalls = own.Shortfalls
 	if res.PlainTypes == nil { // it has found what it was looking for
 		res.Limit = nil
 	}
+
+	isLesser := !words.LosesData(violation.Name) && res.PlainTypes == nil
 	res.Properties = nil
 	for _, q := range own.Properties {
 		switch {
 		case q.Name == violation.Name:
 			q = violation
-		case !varied.Varied.Stuck:
+		case !isLesser || q.Decision != checker.Holds:
 			q = checker.PropertyResult{Name: q.Name, Kind: q.Kind}
-		case q.Decision != checker.Holds:
-			q.Unproved = false
 		}
 		res.Properties = append(res.Properties, q)
 	}
+
 	if !res.Violates(violation.Name) {
 		res.Properties = append(res.Properties, violation)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/phrase"
 )
 
 // WithGaps returns a result with further gaps, which turn a SAFE into INCOMPLETE. An UNSAFE keeps them
@@ -118,8 +119,25 @@ func (c *Compared) hasOnlyAcceptedGaps() bool {
 
 // VariationNote says why a result shows a run that the request's defaults rule out.
 func VariationNote(v *checker.Variation) string {
-	if v.Stuck {
-		return "your durations allow this run, although it is shown without them; " + v.Keep + " ignores a stuck lock"
+	if !v.Stuck {
+		return "this run takes " + v.Flags + "; " + v.Keep + " rules it out"
 	}
-	return "this run takes " + v.Flags + "; " + v.Keep + " rules it out"
+	note := "your durations allow this run, although it is shown without them"
+	if v.Params != nil {
+		note += ", and takes " + phrase.Flags(v.Params)
+	}
+	return note + "; " + v.Keep + " ignores a stuck lock"
+}
+
+// ShortfallText says how far a search behind a default got, as in "3 clients with each fault alone".
+func ShortfallText(s checker.Shortfall) string {
+	switch {
+	case s.EachAlone:
+		return s.With + " with each fault alone"
+	case len(s.Clear) == 0:
+		return s.With + " only in part"
+	case slices.Equal(s.Clear, []string{"none"}):
+		return s.With + " without a fault, and otherwise in part"
+	}
+	return s.With + " with --faults " + phrase.Or(s.Clear) + ", and otherwise in part"
 }

@@ -7,7 +7,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
-	"lockcheck/model/murphi"
 )
 
 // A cell's own check stops soon after any violation, because another cell may answer what it leaves
@@ -43,7 +42,6 @@ type Demand struct {
 	Extent      Extent
 	GatesHarm   bool  // the exit status depends on what an UNSAFE cell violates, so that search has no budget
 	Stores      bool  // there is no baseline to compare with
-	Shortcuts   bool  // the cell may show another counterexample than its own search would
 	TimedTable  bool  // the user asked for timed checks, even if this lock has no durations
 	GivenStates int64 // the user's limit, or 0
 }
@@ -62,12 +60,8 @@ type Lock interface {
 type Variant interface {
 	// Request is the request as it was resolved.
 	Request() request.Request
-	// Faults are those that it enables.
-	Faults() []murphi.FaultBudget
 	// ForAllDurations is as in [Engine].
 	ForAllDurations() Variant
-	// Replays reports whether a violation of another check is also a run of this one.
-	Replays(*checker.PropertyResult) bool
 	// Coverage says for which durations a report of this check holds.
 	Coverage(*report.Report) report.Coverage
 }
@@ -91,7 +85,7 @@ func Pursue(cells []*Cell, run func([]FollowUp) error) error {
 
 	// Each stage sees the results of the one before, so the cheap untimed search can save the timed one.
 	stages := []func(*Cell) []FollowUp{
-		(*Cell).searchHarmUntimed, (*Cell).searchSingleFaults, (*Cell).searchHarmAmongOthers, (*Cell).searchHarm,
+		(*Cell).searchHarmUntimed, (*Cell).searchHarmAmongOthers, (*Cell).searchHarm,
 		(*Cell).searchAnyLease, (*Cell).searchOtherProperties, (*Cell).confirmStoredProperties,
 	}
 	for _, stage := range stages {

@@ -3,11 +3,9 @@ package verdict
 import (
 	"slices"
 
-	"lockcheck/checker"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -54,8 +52,7 @@ func (l murphiLock) Plan(req request.Request) Variant {
 // planVariant implements [Variant].
 type planVariant struct{ plan *plan.Plan }
 
-func (v planVariant) Request() request.Request     { return v.plan.Request }
-func (v planVariant) Faults() []murphi.FaultBudget { return v.plan.Settings.Faults }
+func (v planVariant) Request() request.Request { return v.plan.Request }
 
 func (v planVariant) ForAllDurations() Variant {
 	untimed := v.plan.ForAllDurations()
@@ -63,11 +60,6 @@ func (v planVariant) ForAllDurations() Variant {
 		return nil
 	}
 	return planVariant{untimed}
-}
-
-func (v planVariant) Replays(violation *checker.PropertyResult) bool {
-	_, isRun := v.plan.Replay(*violation)
-	return isRun
 }
 
 func (v planVariant) Coverage(r *report.Report) report.Coverage { return v.plan.Coverage(r) }

@@ -143,7 +143,7 @@ func CheckOn(ctx context.Context, p *plan.Plan, c bfs.Cluster) (*report.Report, 
 func TryDefaults(ctx context.Context, p *plan.Plan, res *checker.Result) (*checker.Result, error) {
 	ctx, cancel := plan.WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	return SearchDefaults(ctx, p, res)
+	return searchDefaults(ctx, p, res)
 }
 
 // ReportOf returns the report for a result of this plan, such as a cached one.

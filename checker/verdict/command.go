@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
@@ -23,7 +22,7 @@ func Assumptions(ctx context.Context, p *plan.Plan) map[string]string {
 	if !caveat.AssumesJobTime(config) {
 		return assumed
 	}
-	if job, _ := limits.TryLongJob(ctx, p, nil); job.Breaks { // the check itself reports any error
+	if job, _ := searchLongJob(ctx, p, promise{all: true}); job.gaps != nil { // the check itself reports any error
 		_, time := p.LeaseAndJobTime()
 		assumed = subject.Merged(assumed, map[string]string{request.JobTimeFlag: time})
 	}
@@ -33,7 +32,8 @@ func Assumptions(ctx context.Context, p *plan.Plan) map[string]string {
 // withAssumptions returns a variation of the plan's request with its [Assumptions], and without
 // the flags that it would have to use.
 func withAssumptions(p *plan.Plan, req request.Request) request.Request {
-	mayHaveGap := req.Timed || request.HasSizedFault(&req) || caveat.MayHaveRequestGap(&p.Config, &req)
+	givesLease := req.Params[p.FlagOf("lease")] != ""
+	mayHaveGap := req.Timed || givesLease || request.HasSizedFault(&req) || caveat.MayHaveRequestGap(&p.Config, &req)
 	if !mayHaveGap { // planning costs more than a small check
 		return req
 	}

@@ -19,7 +19,7 @@
 // decided contradicts those. It is open (exit 3) if something needed is undecided or not covered, if the
 // check could not have failed, or if --fail-on rejects a caveat.
 //
-// [Reach] ends with [SearchDefaults]. A violation behind a default belongs to a variation of the check, which
+// [Reach] ends with [searchDefaults]. A violation behind a default belongs to a variation of the check, which
 // Result.Varied describes, so that a cached result can be shown again. Pictures, figures and advice skip
 // the gaps and those searches with Request.Trusts.
 //

@@ -3,6 +3,7 @@ package batch
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
@@ -13,9 +14,8 @@ import (
 
 // A DefaultsQuery asks to finish the verdict of a check that has run with [request.TrustDefaults].
 type DefaultsQuery struct {
-	Check        int           // its index in the batch
-	Trusts       request.Trust // what it may still trust
-	MustKeepData bool          // as in a request
+	Check        int  // its index in the batch
+	MustKeepData bool // as in a request
 }
 
 // TryDefaults answers queries in parallel, and updates the results of their checks; see [verdict.TryDefaults].
@@ -32,7 +32,7 @@ func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, share requ
 		return err
 	}
 	defer b.planner.Release(p)
-	p.Request.Trusts = query.Trusts
+	p.Request.Trusts = 0
 	p.Request.MustKeepData = query.MustKeepData
 	p.Request.Workers = share.Workers
 	p.Request.Memory = share.Memory
@@ -56,21 +56,40 @@ func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, share requ
 	return nil
 }
 
-// behindDefaults is [verdict.TryDefaults] with the cache, which keeps the gaps of a result that has
-// no hidden violation.
+// behindDefaults is [verdict.TryDefaults] with the cache, which keeps a result that has no hidden violation.
 func (b *Batch) behindDefaults(ctx context.Context, p *plan.Plan, own *checker.Result) (*checker.Result, error) {
-	key := "defaults " + verdict.Key(p)
-	for _, q := range own.Properties { // the searches are about those that hold
-		key += fmt.Sprint(" ", q.Decision)
-	}
-	var gaps []checker.Gap
-	if b.opt.Cache.load(key, &gaps) {
-		return report.WithGaps(own, gaps...), nil
+	key := fmt.Sprint("defaults ", verdict.Key(p), decisionsOf(own)) // the searches are about those that hold
+	var known behind
+	if b.opt.Cache.load(key, &known) {
+		return known.addTo(own), nil
 	}
 
 	res, err := verdict.TryDefaults(ctx, p, own)
-	if err == nil && res.Varied == nil && (res == own || len(res.Gaps) > len(own.Gaps)) {
-		b.opt.Cache.put(key, res.Gaps)
+	isDecided := err == nil && res.Varied == nil && !res.CutShort() && slices.Equal(decisionsOf(res), decisionsOf(own))
+	if isDecided {
+		b.opt.Cache.put(key, behind{res.Gaps, res.Shortfalls})
 	}
 	return res, err
+}
+
+// behind is what the searches behind the defaults add to a result without a hidden violation.
+type behind struct {
+	Gaps       []checker.Gap
+	Shortfalls []checker.Shortfall
+}
+
+func (b behind) addTo(own *checker.Result) *checker.Result {
+	res := report.WithGaps(own, b.Gaps...)
+	if b.Shortfalls != nil {
+		res = new(*res)
+		res.Shortfalls = b.Shortfalls
+	}
+	return res
+}
+
+func decisionsOf(res *checker.Result) (all []checker.Decision) {
+	for _, q := range res.Properties {
+		all = append(all, q.Decision)
+	}
+	return all
 }

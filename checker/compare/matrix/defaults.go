@@ -9,30 +9,22 @@ import (
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/request"
+	"lockcheck/checker/report/words"
 )
 
 // A cell's own check trusts its defaults, such as two clients and a short job. The searches behind those
-// can cost more than the table, and only matter while it could still pass. So they come last.
+// can cost more than the table, so they come last. A library lock skips them once the table has failed.
 
 // tryDefaults finishes the verdict of each cell that promises something. cells are indexed like the batch.
-func (t *Table) tryDefaults(ctx context.Context, b *batch.Batch, cells []*cell, rowOf []*row) error {
-	if !t.req.isGate() && (!t.Selected || t.losesData()) {
-		return nil
-	}
+func (t *Table) tryDefaults(ctx context.Context, b *batch.Batch, cells []*cell) error {
+	mayPass := (t.req.isGate() || t.Selected) && !t.hasFailed()
+	mustKeepData := !t.req.isGate() || t.req.Expect == report.NoDataLoss // a table that is no gate fails only if data is lost
 
 	var queries []batch.DefaultsQuery
 	for i, c := range cells {
-		if !c.hasUntriedDefaults() {
-			continue
+		if c.hasUntriedDefaults() && (mayPass || !c.result.Report.Library) {
+			queries = append(queries, batch.DefaultsQuery{Check: i, MustKeepData: mustKeepData})
 		}
-		// A table that is no gate fails only if data is lost.
-		query := batch.DefaultsQuery{Check: i, MustKeepData: !t.req.isGate() || t.req.Expect == report.NoDataLoss}
-		hasOwnRow := rowOf[i].ReadingWork != nil
-		if hasOwnRow || t.req.Expect != report.NoDataLoss {
-			query.Trusts = request.TrustWorkload
-		}
-		queries = append(queries, query)
 	}
 	if err := b.TryDefaults(ctx, queries); err != nil {
 		return err
@@ -42,10 +34,19 @@ func (t *Table) tryDefaults(ctx context.Context, b *batch.Batch, cells []*cell, 
 		if c.result.Report != nil && c.result.Report.Result.Varied != nil {
 			c.Why = report.VariationNote(c.result.Report.Result.Varied)
 			c.inquiry.ForgetProperties() // they were decided with the defaults
-			t.Notes = append(t.Notes, c.result.Name+": "+c.Why+".")
 		}
 	}
+	for _, r := range t.rows {
+		t.noteDefaults(r)
+	}
 	return nil
+}
+
+// hasFailed reports whether the table fails, whatever its other cells show. With a baseline it never has,
+// because that stores them all.
+func (t *Table) hasFailed() bool {
+	rejectsLoss := !t.req.isGate() || t.req.Expect == report.NoDataLoss || t.req.Expect == words.Safe
+	return rejectsLoss && !t.req.Baseline && t.losesData()
 }
 
 // losesData reports whether some fault makes a lock lose data with the table's own job.
@@ -85,4 +86,41 @@ func lackingFaultsGap(kinds []string) checker.Gap {
 		Why:  "the model has no " + phrase.Or(kinds) + " fault, so that is not tested",
 		Fix:  "check this lock without " + list + " in --faults",
 	}
+}
+
+// noteDefaults says in which cells of a lock a default has hidden the violation, or the search for one has run out.
+func (t *Table) noteDefaults(r *row) {
+	var texts []string
+	faultsOf := map[string][]string{}
+	for _, c := range r.cells {
+		for _, text := range c.behindDefaults() {
+			if faultsOf[text] == nil {
+				texts = append(texts, text)
+			}
+			faultsOf[text] = append(faultsOf[text], c.Faults)
+		}
+	}
+
+	for _, text := range texts {
+		cells := r.CheckName(faultsOf[text][0])
+		if others := faultsOf[text][1:]; len(others) > 0 {
+			cells = phrase.And(append([]string{cells}, others...))
+		}
+		t.Notes = append(t.Notes, cells+": "+text+".")
+	}
+}
+
+// behindDefaults returns what the reader must know of the searches behind the cell's defaults.
+func (c *cell) behindDefaults() (texts []string) {
+	if c.result.Report == nil {
+		return nil
+	}
+	res := c.result.Report.Result
+	if res.Varied != nil {
+		return []string{report.VariationNote(res.Varied)}
+	}
+	for _, shortfall := range res.Shortfalls {
+		texts = append(texts, "checked "+report.ShortfallText(shortfall))
+	}
+	return texts
 }

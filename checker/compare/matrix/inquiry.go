@@ -27,20 +27,12 @@ func (t *Table) extent(target *column) verdict.Extent {
 	return verdict.FirstHarm
 }
 
-// takesShortcuts reports whether a cell may show another counterexample than its own search would.
-// A gate stores or judges that. A limit of the user's may be meant to leave the harm undecided.
-func (r Request) takesShortcuts() bool {
-	isLimited := r.MaxStates > 0 || r.MaxDepth != nil
-	return r.Shortcuts && !r.isGate() && !r.Strict && !isLimited
-}
-
 // openInquiries prepares the cells of a row, which must point to their results, for [Table.pursue].
 func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.BaselineCheck) {
 	demand := verdict.Demand{
 		Extent:      t.extent(r.column),
 		GatesHarm:   t.req.gatesHarm(),
 		Stores:      t.req.Stored == nil,
-		Shortcuts:   !r.GoModel && t.req.takesShortcuts(),
 		TimedTable:  t.req.Timed,
 		GivenStates: t.req.MaxStates,
 	}

@@ -44,7 +44,7 @@ func Coverage(config *subject.Config, r *report.Report) report.Coverage {
 	}
 
 	switch {
-	case !asksIfTimed(c.Model):
+	case !AsksIfTimed(c.Model):
 		return report.AllDurations
 	case !c.Library || len(c.Request.Invariants) > 0: // an added invariant may tell a pause from slow work
 		return report.AnyLease

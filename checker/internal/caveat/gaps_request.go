@@ -187,10 +187,11 @@ func (c check) unusedGaps() (gaps []checker.Gap) {
 	return gaps
 }
 
-// AssumesJobTime reports whether a timed check depends on a time for the job that nobody chose: the
-// library's example, or 0s.
+// AssumesJobTime reports whether a check depends on a time for the job that nobody chose: the library's
+// example, or 0s. An untimed one does only if the user gave a lease, which the job must then fit.
 func AssumesJobTime(config *subject.Config) bool {
-	return config.Request.Timed && !config.Implied && LacksJobTime(config)
+	usesTime := config.Request.Timed || config.Given(config.FlagOf("lease")) && !config.Request.Fair
+	return usesTime && !config.Implied && LacksJobTime(config)
 }
 
 // LacksJobTime is [AssumesJobTime] whatever the check's timing.

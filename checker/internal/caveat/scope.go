@@ -178,7 +178,7 @@ func config(p *subject.Config) report.Config {
 		c.Timing = "bounded"
 		c.Durations = durations(p)
 		c.Adjustments = p.Settings.DurationNotes(p.Model)
-	case asksIfTimed(p.Model):
+	case AsksIfTimed(p.Model):
 		c.Timing = "any"
 	}
 	return c
@@ -215,9 +215,9 @@ func changedSettings(p *subject.Config, faults []report.Fault) (changed report.C
 	return changed
 }
 
-// asksIfTimed reports whether a model has a constant that tells it whether the check is timed. Its
+// AsksIfTimed reports whether a model has a constant that tells it whether the check is timed. Its
 // guards may then assume, in an untimed check, what the durations would ensure.
-func asksIfTimed(m *syntax.Model) bool {
+func AsksIfTimed(m *syntax.Model) bool {
 	return slices.ContainsFunc(m.Consts, func(c *syntax.ConstDecl) bool { return c.Timing })
 }
 

@@ -21,12 +21,12 @@ const longJob = time.Hour
 // A LongJob is what such a job does to a timed check that is SAFE with its default one.
 type LongJob struct {
 	Breaks bool
+	RanOut bool           // the search has spent its budget before it found a violation
 	Bound  string         // the time under which the job is safe; it may be empty if that is undecided
 	Limit  *checker.Limit // the user's limit or signal that has ended the search, or nil
 }
 
-// TryLongJob checks some properties, or else all, with a job of [LongJobTime]. Its searches are short,
-// and one that is too short finds no violation.
+// TryLongJob checks some properties, or else all, with a job of [LongJobTime].
 func TryLongJob(ctx context.Context, check *plan.Plan, properties []string) (LongJob, error) {
 	stated := map[string]string{request.JobTimeFlag: murphi.TimeSpan.Text(check.JobTime())}
 	job, err := check.With(plan.Change{Task: "a long job", Durations: stated, Safety: true, Advisory: true, Probe: true})
@@ -46,7 +46,9 @@ func TryLongJob(ctx context.Context, check *plan.Plan, properties []string) (Lon
 	_, long = sweep.Ends(0, max(long, present), present, l.valid)
 
 	var outcome LongJob
-	if outcome.Breaks = l.verdict(long) == sweep.Unsafe; outcome.Breaks {
+	answer := l.verdict(long)
+	outcome.RanOut = answer == sweep.Open
+	if outcome.Breaks = answer == sweep.Unsafe; outcome.Breaks {
 		l.remember(long, sweep.Unsafe)
 		outcome.Bound = l.boundUpTo(long)
 	}

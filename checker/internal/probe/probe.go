@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/verdict/durations"
 )
 
 // Try answers like [plan.Plan.Try], unless the model has the answer in its cache. A cached answer is the one
@@ -83,4 +84,13 @@ func Map[T, R any](ctx context.Context, c *subject.Config, items []T, f func(con
 		}
 	}
 	return results
+}
+
+// Trace is like [Try], but an answer with a violation has its traces. That takes a second search.
+func Trace(ctx context.Context, p *plan.Plan, change plan.Change, effort plan.Effort) plan.Answer {
+	answer := Try(ctx, p, change, effort)
+	if answer.Outcome() != plan.Found {
+		return answer
+	}
+	return durations.Confirm(ctx, answer.Plan.Try(ctx, plan.Change{}, effort))
 }

@@ -66,8 +66,8 @@ var (
 var (
 	// CellHarm* is for a harm on which no gate depends. Zones cannot be sliced.
 	CellHarm = Size{States: 20_000_000, Zones: 500_000}
-	// CellUnderOneFault is for lost data under each fault of a timed cell alone.
-	CellUnderOneFault = Of(20_000)
+	// FurtherLoss is for each other loss of data under each fault alone, which a baseline stores.
+	FurtherLoss = Size{States: 100_000, Zones: 20_000}
 	// CellProperties* is for the properties that no baseline relies on yet.
 	CellProperties = Size{States: 1_000_000, Zones: 100_000}
 )
@@ -92,6 +92,8 @@ var (
 
 	// Repair is for each repair beside a verdict.
 	Repair = Of(200_000)
+	// RepairUnderOneFault is for each short search that may refute a repair of a timed check.
+	RepairUnderOneFault = Of(5_000)
 	// VersionCheck is for the version check as a fix, apart from the shared work. It is the last repair
 	// before another product, so it is worth a longer search: redsync's takes 600,000 states.
 	VersionCheck = Of(1_000_000)

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/fallback"
 )
 
 // Hold returns the evidence for a verdict with the durations. own is the result of the
@@ -204,7 +205,14 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 
 	// A model's own defaults are worth a long search only if it has a violation to stop at, or if
 	// the user has said how long it may be.
-	optional := in.Durations == report.BestEffort && !in.suspectsDefaults(ctx)
+	optional := false
+	if in.Durations == report.BestEffort {
+		isSuspect, err := in.tryFewFaults(ctx)
+		if err != nil || !in.AwaitsDurations() {
+			return err
+		}
+		optional = !isSuspect
+	}
 	if optional && in.check.Typed.MaxStates <= budget.Durations.Zones {
 		in.giveUp()
 		return nil
@@ -227,10 +235,11 @@ func (in *inquiry) excuseDefaults(ctx context.Context) error {
 	if in.Durations != report.BestEffort || !in.exceedsQuick {
 		return nil
 	}
-	if !in.suspectsDefaults(ctx) {
+	isSuspect, err := in.tryFewFaults(ctx)
+	if !isSuspect {
 		in.giveUp()
 	}
-	return nil
+	return err
 }
 
 // giveUp marks the last search as given up if it ran out of states, so that [report.Decide] leaves a
@@ -241,29 +250,28 @@ func (in *inquiry) giveUp() {
 	}
 }
 
-// suspectsDefaults reports whether a quick timed search with no fault or one alone finds a worse
-// violation, or is interrupted. More faults could hide that violation, by making the search too large.
-func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
-	l := quickLimits(in.settings.Limits)
-	l.First = in.Own.Verdict != checker.Unsafe
-	for _, faults := range append([]string{"none"}, in.timed.EachFault()...) {
-		q, err := in.timed.UnderFaults(faults)
-		if err != nil {
-			continue
-		}
-		res, err := q.Run(ctx, plan.Settings{Limits: l, Task: cmp.Or(in.check.Task(), "--timing bounded --faults "+faults)})
-		if err != nil {
-			continue
-		}
-
+// tryFewFaults adds to the quick timed search what no fault or one alone violates. It reports whether that
+// is worse than the untimed result, or the searches were cut short.
+func (in *inquiry) tryFewFaults(ctx context.Context) (isSuspect bool, err error) {
+	isWorse := func(answer plan.Answer) bool {
 		e := in.check.Evidence(in.Own)
-		e.Further = []report.Finding{{Result: res, OfDurations: true, Runs: report.FewerRuns}}
+		e.MustHold = in.MustHold
+		e.Further = []report.Finding{{Result: answer.Result, OfDurations: true, Runs: report.FewerRuns}}
 		_, source := report.Decide(e)
-		if source >= 0 || res.CutShort() {
-			return true
-		}
+		return source >= 0
 	}
-	return false
+	size := budget.Of(quickLimits(in.settings.Limits).MaxStates)
+	found, err := fallback.Search(ctx, in.timed, fallback.Query{
+		Change: plan.Change{Task: cmp.Or(in.check.Task(), "--timing bounded")},
+		Effort: plan.Effort{Budget: size, First: in.Own.Verdict != checker.Unsafe},
+		Counts: isWorse,
+	})
+	if err != nil {
+		return false, err
+	}
+
+	in.last().Result = found.AddTo(in.timed, in.last().Result)
+	return found.Violations != nil || found.CutBy != nil, nil
 }
 
 // ClientsTriedWithDefaults returns the most clients with which a model's default durations were searched,

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/engine"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
@@ -32,41 +31,13 @@ func StuckAfterCrash(ctx context.Context, c *plan.Plan) (*MissedTakeover, *check
 	}
 
 	// Without delays, timers fire in any order, which can make a correct lock stuck.
-	if !isPossibleInTime(crashed) {
+	if !crashed.Check.IsPossibleInTime(propertyOf(crashed.Result, subject.FailsOver).Trace) {
 		return nil, nil
 	}
 	if _, decision, limit = searchStuck(ctx, c, "none"); decision != checker.Holds {
 		return nil, limit
 	}
 	return crashed, nil
-}
-
-// HidesStuckLock reports whether a check has a crash, and omits the property recoverable only because it is timed.
-func HidesStuckLock(c *plan.Plan) bool {
-	choosesProperties := len(c.Request.Properties) > 0
-	isTimedCrash := c.Request.Timed && c.Enables("crash") && !c.Implied
-	return isTimedCrash && !choosesProperties && len(c.Properties) > 0 && hasProperty(c.Model, Recoverable)
-}
-
-// StuckLock is [StuckAfterCrash] for the verdict of such a check. Its result has the violation of
-// recoverable, is INCOMPLETE after a limit of the user's, or is nil.
-func StuckLock(ctx context.Context, c *plan.Plan) *checker.Result {
-	untimed, err := c.With(plan.Change{Untimed: true, Safety: true, Faults: OneCrash})
-	if err != nil || !slices.Contains(untimed.Properties, Recoverable) { // the lock does not promise it
-		return nil
-	}
-	stuck, limit := StuckAfterCrash(ctx, c)
-	switch {
-	case limit != nil:
-		return &checker.Result{Verdict: checker.Incomplete, Limit: limit}
-	case stuck == nil:
-		return nil
-	}
-
-	variation := checker.Variation{Stuck: true, Flags: "--timing any", Keep: "--property " + c.Properties[0]}
-	res := plan.Hidden(stuck.Result, subject.FailsOver, variation)
-	res.Properties[0].Name = Recoverable
-	return res
 }
 
 // searchStuck decides whether the lock is recoverable under some faults. Only the user's limits are
@@ -96,12 +67,6 @@ func searchStuck(ctx context.Context, c *plan.Plan, faults string) (*MissedTakeo
 		return found, decision, nil
 	}
 	return found, decision, res.Limit
-}
-
-// isPossibleInTime reports whether some times for the steps of an untimed run keep all delays.
-func isPossibleInTime(stuck *MissedTakeover) bool {
-	run, err := engine.Replay(propertyOf(stuck.Result, subject.FailsOver).Trace, stuck.Check.Model, stuck.Check.Ranks)
-	return err == nil && run.SpreadTimes(stuck.Check.Settings.Delay) != nil
 }
 
 // stuckCheck returns an untimed check of the rules that a timed one has. Its only property is the model's

@@ -505,6 +505,9 @@ func searchedText(r *report.Report) string {
 	if r.Config.Rounds != "" {
 		text += ", with at most " + r.Config.Rounds + " acquisitions each"
 	}
+	for _, shortfall := range r.Result.Shortfalls {
+		text += "; " + report.ShortfallText(shortfall)
+	}
 	return text
 }
 

@@ -90,6 +90,9 @@ func resultKeysOf(r *report.Report) resultKeys {
 	if size := describe.LivenessSize(r.Result); size != "" {
 		j.Notes = append(j.Notes, size)
 	}
+	for _, shortfall := range r.Result.Shortfalls {
+		j.Notes = append(j.Notes, "checked "+report.ShortfallText(shortfall))
+	}
 	for i, flaw := range r.Flaws() {
 		j.Flaws = append(j.Flaws, jsonFlawOf(i, flaw))
 	}

@@ -1,0 +1,156 @@
+// Package fallback searches a check with few faults, after a search with all of them has ended at a budget.
+// Many faults multiply the states, so they can use up a budget long before the race that one of them causes
+// alone. Without this, adding a fault could turn a failure into a pass.
+package fallback
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
+)
+
+// NoFault is the first of the [Sets].
+const NoFault = "none"
+
+// A Query says what the searches look for.
+type Query struct {
+	// Change applies to each search, apart from its faults. Its Properties are those that matter, or nil
+	// for all of the check's.
+	Change plan.Change
+	Effort plan.Effort
+	// Every continues until each of those properties is violated, and not only one.
+	Every bool
+	// Sets replaces the check's [Sets], unless it is nil.
+	Sets []string
+	// Try replaces [plan.Plan.Try], unless it is nil. An answer with a violation must have its traces.
+	Try func(context.Context, *plan.Plan, plan.Change, plan.Effort) plan.Answer
+	// Counts, unless it is nil, says whether the violations of an answer count.
+	Counts func(plan.Answer) bool
+}
+
+// An Outcome is what the searches have found.
+type Outcome struct {
+	// Violations has one for each property that some search has violated, as a run of the whole check.
+	Violations []checker.PropertyResult
+	// Deciding is the search that has violated a property that matters, and Change gives it. Its Result is
+	// nil if there is none.
+	Deciding plan.Answer
+	Change   plan.Change
+	// Clear has the sets of faults under which a search was complete, and found nothing that counts.
+	Clear []string
+	// CutBy is the timeout, signal or lack of memory that has ended the searches, or nil.
+	CutBy *checker.Limit
+}
+
+// Sets returns no fault and then each of a check's faults alone, as --faults takes them. It leaves out the
+// check's own set. A timed search with a fault that repeats is far larger than with one, so that comes first.
+func Sets(whole *plan.Plan) (sets []string) {
+	faults := whole.FaultsByLikelihood()
+	if len(faults) == 0 {
+		return nil
+	}
+
+	sets = append(sets, NoFault)
+	for _, fault := range faults {
+		once := murphi.FaultBudget{Kind: fault.Kind, Max: 1}
+		if whole.Request.Timed && fault != once {
+			sets = append(sets, once.String())
+		}
+	}
+	if len(faults) == 1 {
+		return sets
+	}
+	for _, fault := range faults {
+		sets = append(sets, fault.String())
+	}
+	return sets
+}
+
+// Search tries each set of faults in turn, until the query is decided. A violation counts only if its run
+// replays under all of the check's faults, because in a timed check another fault's deadline can rule it
+// out. The error is a bug in lockcheck.
+func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
+	if q.Sets == nil {
+		q.Sets = Sets(whole)
+	}
+	if q.Try == nil {
+		q.Try = func(ctx context.Context, p *plan.Plan, c plan.Change, e plan.Effort) plan.Answer {
+			return p.Try(ctx, c, e)
+		}
+	}
+
+	var found Outcome
+	for _, faults := range q.Sets {
+		change := q.Change.Under(&whole.Config, faults)
+		change.Task = strings.TrimSpace(q.Change.Task + " --faults " + faults)
+		change.Advisory = true // only a violation counts, and that is replayed
+		answer := q.Try(ctx, whole, change, q.Effort)
+		if err := answer.Bug(); err != nil {
+			return Outcome{}, err
+		}
+
+		decides := false
+		if answer.Outcome() == plan.Found && (q.Counts == nil || q.Counts(answer)) {
+			decides = found.keep(whole, answer, faults)
+		}
+		if decides {
+			found.Deciding, found.Change = answer, change
+			q.Change.Properties = slices.DeleteFunc(slices.Clone(answer.Plan.Properties), found.violates)
+		}
+
+		switch {
+		case answer.CutShort():
+			found.CutBy = answer.Limit
+			return found, nil
+		case decides && (!q.Every || len(q.Change.Properties) == 0):
+			return found, nil
+		case !decides && answer.Err == nil && answer.Limit == nil:
+			found.Clear = append(found.Clear, faults)
+		}
+	}
+	return found, nil
+}
+
+// keep adds the new violations of an answer that replay in the whole check. It reports whether the
+// answer's search had selected one of them, which it does not for an assertion.
+func (o *Outcome) keep(whole *plan.Plan, answer plan.Answer, faults string) (isSelected bool) {
+	if overturned := answer.Zones > 0 && !whole.Request.Timed; overturned {
+		if whole, _ = whole.InTime(true); whole == nil {
+			return false
+		}
+	}
+
+	for _, q := range answer.Properties {
+		if q.Decision != checker.Violated || o.violates(q.Name) {
+			continue
+		}
+		replayed, isRun := whole.Replay(q)
+		if !isRun {
+			continue
+		}
+		replayed.FoundWith = faults
+		o.Violations = append(o.Violations, replayed)
+		isSelected = isSelected || slices.Contains(answer.Plan.Properties, q.Name)
+	}
+	return isSelected
+}
+
+func (o *Outcome) violates(property string) bool {
+	return slices.ContainsFunc(o.Violations, func(q checker.PropertyResult) bool { return q.Name == property })
+}
+
+// AddTo returns the result of the whole check's own search, with what these searches have found.
+func (o *Outcome) AddTo(whole *plan.Plan, own *checker.Result) *checker.Result {
+	evidence := whole.Evidence(own)
+	evidence.Replayed = o.Violations
+	res, _ := report.Decide(evidence)
+	if o.CutBy != nil { // so that no cache keeps the result
+		res.Limit = &checker.Limit{Kind: o.CutBy.Kind, Value: o.CutBy.Value, Depth: own.Limit.Depth}
+	}
+	return res
+}
