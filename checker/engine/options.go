@@ -72,6 +72,9 @@ type Options struct {
 	// MaxStates stops the search at the end of the level in which it is
 	// passed. 0 means no limit.
 	MaxStates int64
+	// MaxZonesOfState stops a timed search as MaxStates does, once a single state has more zones. It needs
+	// MaxStates too. 0 means no limit.
+	MaxZonesOfState int
 	// MaxDepth is the last level that is visited; nil means no limit.
 	MaxDepth *int
 	// Memory is a working limit in bytes on visited states and levels. 0

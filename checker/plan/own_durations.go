@@ -42,7 +42,7 @@ func (s search) runTimedOnce(ctx context.Context) (*checker.Result, error) {
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}
-	key := fmt.Sprint(p.System.Rules(), p.delays(), p.Deadlock, s.MaxStates)
+	key := fmt.Sprint(p.System.Rules(), p.delays(), p.Deadlock, s.MaxStates, s.MaxZonesOfState)
 	if known, ok := p.compiled.harmless.Load(key); ok {
 		return copyOf(known.(*checker.Result)), p.crossCheck(0)
 	}

@@ -19,6 +19,15 @@ func ruleOutDataLoss(ctx context.Context, c *plan.Plan, own *checker.Result, s p
 	if invariants == nil || !stoppedBeforeDataLoss(c, own, s) {
 		return own, nil
 	}
+	// A timed search has no form without stalls, but the untimed one for all durations has its runs.
+	if c.Request.Timed {
+		c = c.ForAllDurations()
+		isMissing := func(name string) bool { return !slices.Contains(c.Properties, name) }
+		if c == nil || slices.ContainsFunc(invariants, isMissing) {
+			return own, nil
+		}
+	}
+
 	s.MaxStates = cmp.Or(s.MaxStates, s.HarmStates, budget.LossWithoutStalls.States)
 	return proveWithoutStalls(ctx, c, own, invariants, s)
 }

@@ -88,9 +88,11 @@ func Map[T, R any](ctx context.Context, c *subject.Config, items []T, f func(con
 
 // Trace is like [Try], but an answer with a violation has its traces. That takes a second search.
 func Trace(ctx context.Context, p *plan.Plan, change plan.Change, effort plan.Effort) plan.Answer {
-	answer := Try(ctx, p, change, effort)
+	shared := change
+	shared.Probe = true
+	answer := Try(ctx, p, shared, effort)
 	if answer.Outcome() != plan.Found {
 		return answer
 	}
-	return durations.Confirm(ctx, answer.Plan.Try(ctx, plan.Change{}, effort))
+	return durations.Confirm(ctx, p.Try(ctx, change, effort))
 }

@@ -49,6 +49,10 @@ var (
 	SlowTakeover = Of(50_000)
 )
 
+// ZonesOfState also ends a timed search behind a default. Each zone of a state is compared with all its
+// others, so two waiters that poll a long lease would take seconds to use up [ExtraClient].
+const ZonesOfState = 800
+
 // The searches and proofs for any number of clients. All are starred.
 var (
 	// Proof counts the views of a proof, and CoarseProof those of one without stalls.

@@ -19,11 +19,11 @@ const NoFault = "none"
 
 // A Query says what the searches look for.
 type Query struct {
-	// Change applies to each search, apart from its faults. Its Properties are those that matter, or nil
-	// for all of the check's.
-	Change plan.Change
+	Change plan.Change // of each search, beside its faults
 	Effort plan.Effort
-	// Every continues until each of those properties is violated, and not only one.
+	// Wanted are the properties whose violation decides the query. Nil stands for all that a search checks.
+	Wanted []string
+	// Every continues until each of the change's Properties is violated, and not only one.
 	Every bool
 	// Sets replaces the check's [Sets], unless it is nil.
 	Sets []string
@@ -37,7 +37,7 @@ type Query struct {
 type Outcome struct {
 	// Violations has one for each property that some search has violated, as a run of the whole check.
 	Violations []checker.PropertyResult
-	// Deciding is the search that has violated a property that matters, and Change gives it. Its Result is
+	// Deciding is the search that has violated a wanted property, and Change gives it. Its Result is
 	// nil if there is none.
 	Deciding plan.Answer
 	Change   plan.Change
@@ -47,26 +47,29 @@ type Outcome struct {
 	CutBy *checker.Limit
 }
 
-// Sets returns no fault and then each of a check's faults alone, as --faults takes them. It leaves out the
-// check's own set. A timed search with a fault that repeats is far larger than with one, so that comes first.
-func Sets(whole *plan.Plan) (sets []string) {
+// EachAlone returns no fault and then each of a check's faults alone, as --faults takes them. It leaves
+// out the check's own set.
+func EachAlone(whole *plan.Plan) (sets []string) {
 	faults := whole.FaultsByLikelihood()
-	if len(faults) == 0 {
-		return nil
+	if len(faults) > 0 {
+		sets = append(sets, NoFault)
 	}
-
-	sets = append(sets, NoFault)
-	for _, fault := range faults {
-		once := murphi.FaultBudget{Kind: fault.Kind, Max: 1}
-		if whole.Request.Timed && fault != once {
-			sets = append(sets, once.String())
+	if len(faults) > 1 {
+		for _, fault := range faults {
+			sets = append(sets, fault.String())
 		}
 	}
-	if len(faults) == 1 {
-		return sets
-	}
-	for _, fault := range faults {
-		sets = append(sets, fault.String())
+	return sets
+}
+
+// Sets is [EachAlone]. For a timed check it ends with one occurrence of each fault that may repeat, because
+// that search is far smaller still.
+func Sets(whole *plan.Plan) []string {
+	sets := EachAlone(whole)
+	for _, fault := range whole.FaultsByLikelihood() {
+		if whole.Request.Timed && fault.Max != 1 {
+			sets = append(sets, murphi.FaultBudget{Kind: fault.Kind, Max: 1}.String())
+		}
 	}
 	return sets
 }
@@ -86,6 +89,10 @@ func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
 
 	var found Outcome
 	for _, faults := range q.Sets {
+		if kind, _, _ := strings.Cut(faults, "="); slices.Contains(found.Clear, kind) { // it had all those runs
+			continue
+		}
+
 		change := q.Change.Under(&whole.Config, faults)
 		change.Task = strings.TrimSpace(q.Change.Task + " --faults " + faults)
 		change.Advisory = true // only a violation counts, and that is replayed
@@ -96,7 +103,7 @@ func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
 
 		decides := false
 		if answer.Outcome() == plan.Found && (q.Counts == nil || q.Counts(answer)) {
-			decides = found.keep(whole, answer, faults)
+			decides = slices.ContainsFunc(found.keep(whole, answer, faults), q.wants(answer.Plan))
 		}
 		if decides {
 			found.Deciding, found.Change = answer, change
@@ -116,12 +123,11 @@ func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
 	return found, nil
 }
 
-// keep adds the new violations of an answer that replay in the whole check. It reports whether the
-// answer's search had selected one of them, which it does not for an assertion.
-func (o *Outcome) keep(whole *plan.Plan, answer plan.Answer, faults string) (isSelected bool) {
+// keep adds the new violations of an answer that replay in the whole check. It returns their properties.
+func (o *Outcome) keep(whole *plan.Plan, answer plan.Answer, faults string) (kept []string) {
 	if overturned := answer.Zones > 0 && !whole.Request.Timed; overturned {
 		if whole, _ = whole.InTime(true); whole == nil {
-			return false
+			return nil
 		}
 	}
 
@@ -135,9 +141,16 @@ func (o *Outcome) keep(whole *plan.Plan, answer plan.Answer, faults string) (isS
 		}
 		replayed.FoundWith = faults
 		o.Violations = append(o.Violations, replayed)
-		isSelected = isSelected || slices.Contains(answer.Plan.Properties, q.Name)
+		kept = append(kept, q.Name)
 	}
-	return isSelected
+	return kept
+}
+
+// wants returns the test for the properties that decide the query in a search. An assertion never does.
+func (q *Query) wants(searched *plan.Plan) func(property string) bool {
+	return func(property string) bool {
+		return slices.Contains(searched.Properties, property) && (q.Wanted == nil || slices.Contains(q.Wanted, property))
+	}
 }
 
 func (o *Outcome) violates(property string) bool {
