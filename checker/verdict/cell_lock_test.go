@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
@@ -53,7 +54,7 @@ func TestLockOfACell(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := lock.Plan(withLease("5s")).Replays(r.Violation()); got != want {
+		if _, got := plantest.Must(verdict.Plan(target, withLease("5s"))).Replay(*r.Violation()); got != want {
 			t.Errorf("a run with a lease of %s replays in one of 5s: %t", ttl, got)
 		}
 	}

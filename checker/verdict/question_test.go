@@ -85,7 +85,7 @@ func TestLockWithoutDataPromisesEveryProperty(t *testing.T) {
 	safe := plantest.ParseOutcome("-H", false)
 	safe.Properties = append(safe.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
 
-	res, err := verdict.SearchDefaults(s.Context(), s.Plan, safe)
+	res, err := verdict.TryDefaults(s.Context(), s.Plan, safe)
 	if got := plantest.Summarize(res, err); got != "UNSAFE V?" || s.Searches() != "third client@6250" {
 		t.Errorf("got %q, after %s", got, s.Searches())
 	}
@@ -96,7 +96,7 @@ func TestStuckLockEndsTheWaitForAProof(t *testing.T) {
 	unproved := plantest.ParseOutcome("?H "+checker.LimitAbstraction, false)
 	unproved.Properties[0].Unproved = true
 
-	res, err := verdict.SearchDefaults(s.Context(), s.Plan, unproved)
+	res, err := verdict.TryDefaults(s.Context(), s.Plan, unproved)
 	if got := plantest.Summarize(res, err); got != "UNSAFE ?HV" || res.AwaitsProof() {
 		t.Errorf("got %q with %+v", got, res)
 	}
@@ -108,7 +108,7 @@ func TestLostDataLeavesNoPromiseToTry(t *testing.T) {
 	lost := plantest.ParseOutcome("V", false)
 	lost.Properties = append(lost.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
 
-	if res, err := verdict.SearchDefaults(s.Context(), s.Plan, lost); res != lost {
+	if res, err := verdict.TryDefaults(s.Context(), s.Plan, lost); res != lost {
 		t.Errorf("got %s", plantest.Summarize(res, err))
 	}
 }

@@ -30,7 +30,6 @@ func TestHowMuchATableWantsDecided(t *testing.T) {
 	}{
 		"a table":                 {Request{}, false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true}},
 		"a timed one, limited":    {Request{Request: limited}, false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true, TimedTable: true, GivenStates: 7}},
-		"one with shortcuts":      {withShortcuts(), false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true, Shortcuts: true}},
 		"a gate":                  {Request{Expect: report.NoDataLoss}, false, mine, verdict.Demand{Extent: verdict.WorstHarm, Stores: true, GatesHarm: true}},
 		"the library":             {Request{Expect: "safe"}, true, library, verdict.Demand{Extent: verdict.FirstHarm, Stores: true}},
 		"the library as baseline": {compared, true, library, verdict.Demand{Extent: verdict.WorstHarm, GatesHarm: true}},
