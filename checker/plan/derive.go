@@ -38,7 +38,8 @@ func (p *Plan) With(change Change) (*Plan, error) {
 	derived := target.blankPlan(req)
 	derived.label = change.Task
 	derived.relatives = p.relatives
-	if sharesCache := p.Cache != &p.Target.answers; sharesCache {
+	sharesCache := p.Cache != &p.Target.answers
+	if sharesCache && !change.TimedRules { // a key does not tell those rules from the model's own
 		derived.Cache = p.Cache
 	}
 	derived.probe = change.Probe

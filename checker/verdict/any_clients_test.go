@@ -192,7 +192,7 @@ func TestProofsWithDurations(t *testing.T) {
 			"own, timed@20000, 3@1000000, proof@2500000", "SAFE H"},
 		{"unless one fault loses data in it", "any-clients default-durations",
 			script{"own": "H--", "timed": "H--", "3": "H--", "3/timed": "?-- states", "3/timed/none": "V--", "proof": "H--"},
-			"own, timed@20000, 3@1000000, 3/timed@20000, 3/timed/none@20000, 3/timed@1000000", "INCOMPLETE ? states"},
+			"own, timed@20000, 3@1000000, 3/timed@20000, 3/timed/none@20000", "UNSAFE V states, with 3"},
 		{"the user's limit ends that search", "any-clients default-durations max-states=700",
 			script{"own": "H--", "timed": "H--", "3": "?-- states"}, "own@700, timed@700, 3@700", "INCOMPLETE ? states"},
 	})

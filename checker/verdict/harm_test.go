@@ -49,9 +49,9 @@ func TestFailuresWithoutStalls(t *testing.T) {
 func TestSingleFaults(t *testing.T) {
 	const faults = "two-faults"
 	alone := func(own, pause, crash string) script {
-		return script{"own": own, "no stalls": "nil", "only pause": pause, "only crash": crash}
+		return script{"own": own, "no stalls": "nil", "only none": "H--", "only pause": pause, "only crash": crash}
 	}
-	const pause = "own, no stalls@5000000, only pause@2000000"
+	const pause = "own, no stalls@5000000, only none@2000000, only pause@2000000"
 	const both = pause + ", only crash@2000000"
 	plantest.CheckRules(t, []plantest.Rule{
 		{"the first fault loses data", faults, alone(lesserHarm, "V--", ""), pause, "UNSAFE VV? budget"},
@@ -60,17 +60,17 @@ func TestSingleFaults(t *testing.T) {
 		{"the model refuses one", faults, alone(lesserHarm, "error", "V--"), both, "UNSAFE VV? budget"},
 		{"one has a bug", faults, alone(lesserHarm, "bug", ""), pause, "error"},
 		{"a timed search has a smaller budget", "two-faults timed",
-			alone("?V- states", "V--", ""), "own, only pause@100000", "UNSAFE VV states"},
+			alone("?V- states", "V--", ""), "own, only none@100000, only pause@100000", "UNSAFE VV states"},
 		{"a check stays undecided at the user's limit", "two-faults max-states=500",
 			alone("??? states", "V--", ""), "own@500", "INCOMPLETE ??? states"},
 		{"a cell does not", "two-faults cell max-states=500",
-			alone("??? states", "V--", ""), "own@500, only pause@500", "UNSAFE V?? states"},
-		{"a lesser harm under one fault is not reported", "two-faults cell",
-			alone("??? states", "-V-", "H--"), "own, only pause@2000000, only crash@2000000", "INCOMPLETE ??? states"},
+			alone("??? states", "V--", ""), "own@500, only none@500, only pause@500", "UNSAFE V?? states"},
+		{"a violation without a run of the check is not reported", "two-faults cell",
+			alone("??? states", "-V-", "H--"), "own, only none@2000000, only pause@2000000, only crash@2000000", "INCOMPLETE ??? states"},
 		{"only the timed search was too large", "two-faults cell given-durations max-states=500",
 			script{"own": "HHH", "timed": "??- states"}, "own@500, timed@500", "INCOMPLETE ??H states"},
 		{"the durations have not overturned the result", "two-faults given-durations",
-			alone("?V? states", "V--", ""), "own, only pause@2000000", "UNSAFE VV? states"},
+			alone("?V? states", "V--", ""), "own, only none@2000000, only pause@2000000", "UNSAFE VV? states"},
 		{"data is lost already", faults, alone("VV? budget", "V--", ""), "own", "UNSAFE VV? budget"},
 		{"a cell that stopped by itself is left to its table", "two-faults cell", alone(lesserHarm, "V--", ""), "own", "UNSAFE ?V? budget"},
 		{"only shortest runs are wanted", "two-faults all-shortest", alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
@@ -78,12 +78,13 @@ func TestSingleFaults(t *testing.T) {
 		{"the check is a proof", "two-faults prove", alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
 		{"it is fair", "two-faults fair", alone("?V? states", "V--", ""), "own", "UNSAFE ?V? states"},
 		{"the durations have overturned the result", "two-faults given-durations",
-			script{"own": "HHH", "timed": "?V- budget", "timed/only pause": "V--"}, "own, timed@20000, timed/only pause@100000", "UNSAFE VV budget"},
+			script{"own": "HHH", "timed": "?V- budget", "timed/only none": "H--", "timed/only pause": "V--"},
+			"own, timed@20000, timed/only none@100000, timed/only pause@100000", "UNSAFE VV budget"},
 	})
 }
 
 func TestResultNamesItsCause(t *testing.T) {
-	lost := script{"own": "?V? states", "only pause": "H--", "only crash": "V--", "no leak": "VHH"}
+	lost := script{"own": "?V? states", "only none": "H--", "only pause": "H--", "only crash": "V--", "no leak": "VHH"}
 
 	s := plantest.NewScenario(t, "two-faults leak=true", lost)
 	res := plantest.Must(s.Reach())

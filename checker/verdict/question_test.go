@@ -23,76 +23,88 @@ func TestGaps(t *testing.T) {
 	})
 }
 
-// hidesNothing has the searches behind every default. Only a gate on data tries a job that reads.
+// hidesNothing has the searches behind every default.
 var hidesNothing = script{
-	"own": "HHH", "third client/data": "H", "third client": "HH", "reads": "H", "stuck": "--H", "stuck/none": "--H", "long job": "HH",
+	"own": "HH", "third client": "HH", "reads": "H", "long job": "HH",
+	"stuck": "--H", "stuck/timed rules": "--H", "stuck/third client": "--H",
 }
 
 // but returns [hidesNothing] with some other outcomes.
 func but(changes script) script { return subject.Merged(hidesNothing, changes) }
 
+// A search that finds a violation runs again, for its trace.
 func TestDefaults(t *testing.T) {
 	const (
-		thirdLoses = "own, third client/data@6250"
-		third      = thirdLoses + ", third client@6250"
-		all        = third + ", stuck@100000, long job"
+		tries = "timed tries=all "
 
-		reads   = thirdLoses + ", reads@25000"
-		isStuck = ", stuck@100000, stuck/none@100000"
+		third = "own, third client@6250"
+		reads = ", reads@25000"
+		stuck = ", stuck@100000"
+		all   = third + reads + stuck + ", stuck/timed rules@100000, stuck/third client@25000, long job"
+
+		thirdTwice = third + ", third client@6250"
+		lesserHarm = thirdTwice + ", third client@6250" + reads + ", long job"
 	)
 	plantest.CheckRules(t, []plantest.Rule{
-		{"hide nothing", "tries=all", hidesNothing, all, "SAFE HHH"},
-		{"are stated", "tries=all keeps-data clients=2 workload=write work=1s property=no-stale-write", hidesNothing, "own", "SAFE HHH"},
-		{"are trusted", "timed keeps-data", hidesNothing, "own", "SAFE HHH"},
-		{"but the job's", "tries=job-time", hidesNothing, "own, long job", "SAFE HHH"},
-		{"but the clients", "tries=clients", hidesNothing, third, "SAFE HHH"},
+		{"hide nothing", tries, hidesNothing, all, "SAFE HH"},
+		{"are stated", tries + "clients=2 workload=write work=1s property=no-stale-write", hidesNothing, "own", "SAFE HH"},
+		{"are trusted", "timed keeps-data", hidesNothing, "own", "SAFE HH"},
+		{"but the job's", "timed tries=job-time", hidesNothing, "own, long job", "SAFE HH"},
+		{"but the clients", "timed tries=clients", hidesNothing, third, "SAFE HH"},
+		{"but the workload", "timed tries=workload", hidesNothing, "own" + reads, "SAFE HH"},
+		{"but the properties", "timed tries=properties", hidesNothing, "own" + stuck + ", stuck/timed rules@100000", "SAFE HH"},
 
-		{"a third client", "tries=all", but(script{"third client": "-V"}), third, "UNSAFE ?V?"},
-		{"needs no complete search", "tries=all", but(script{"third client/data": "V states"}), thirdLoses, "UNSAFE V??"},
-		{"outranks a gap", "tries=all vacuous", but(script{"third client/data": "V"}), thirdLoses, "UNSAFE V??"},
-		{"a job that reads", "tries=all keeps-data", but(script{"reads": "V"}), reads, "UNSAFE ???V"},
-		{"a stuck lock", "tries=all", but(script{"own": "HH", "stuck": "--V"}), third + isStuck, "UNSAFE HHV"},
-		{"a long job", "tries=all", but(script{"long job": "V"}), all, "INCOMPLETE HHH undecided, job-time"},
-		{"and a gap", "tries=all vacuous", but(script{"long job": "V"}), all, "INCOMPLETE HHH undecided, vacuous, job-time"},
-		{"a signal", "tries=all", but(script{"third client/data": "? interrupt"}), thirdLoses, "INCOMPLETE ??? interrupt"},
-		{"a bug", "tries=all keeps-data", but(script{"reads": "bug"}), reads, "error"},
-
-		{"an UNSAFE", "tries=all", but(script{"own": "HVH"}), "own", "UNSAFE HVH"},
-		{"a limit", "tries=all", but(script{"own": "??? depth"}), "own", "INCOMPLETE ??? depth"},
-		{"a gate on data", "tries=all keeps-data", hidesNothing, reads + ", stuck@100000, long job", "SAFE HHH"},
-		{"accepts a stuck lock", "tries=all keeps-data", but(script{"own": "HH", "stuck": "--V", "long job": "V"}),
-			reads + isStuck + ", long job", "UNSAFE HHV, job-time"},
-		{"has no data", "tries=all keeps-data", but(script{"own": "-HH", "long job": "V"}),
-			third + ", reads@25000, stuck@100000, long job", "INCOMPLETE HH undecided, job-time"},
-		{"beside a lesser harm", "tries=all keeps-data", but(script{"own": "HVH", "long job": "V"}), reads + ", long job", "UNSAFE HVH, job-time"},
-		{"beside lost data", "tries=all keeps-data", but(script{"own": "VHH"}), "own", "UNSAFE VHH"},
-		{"another promise", "tries=all must-hold=grant-exclusion", but(script{"own": "VHH"}), "own, long job", "UNSAFE VHH"},
+		{"a third client", tries, but(script{"third client": "HV"}), lesserHarm, "UNSAFE HV"},
+		{"needs no complete search", tries, but(script{"third client": "V? states"}), thirdTwice, "UNSAFE V?"},
+		{"outranks a gap", tries + "vacuous", but(script{"third client": "V?"}), thirdTwice, "UNSAFE V?"},
+		{"a job that reads", tries, but(script{"reads": "V"}), third + reads + reads, "UNSAFE ??V"},
+		{"outranks a lesser harm", tries, but(script{"third client": "HV", "reads": "V"}),
+			thirdTwice + ", third client@6250" + reads + reads, "UNSAFE ??V"},
+		{"a long job", tries, but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, job-time"},
+		{"and a gap", tries + "vacuous", but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, vacuous, job-time"},
+		{"a signal", tries, but(script{"third client": "?? interrupt"}), third, "INCOMPLETE ?? interrupt"},
+		{"a bug", tries, but(script{"reads": "bug"}), third + reads, "error"},
+		{"a limit", tries, but(script{"own": "?? depth"}), "own", "INCOMPLETE ?? depth"},
+		{"another promise", tries + "must-hold=grant-exclusion", but(script{"own": "VH"}), third + ", long job", "UNSAFE VH"},
 	})
+
+	// An expectation changes no search of a user's model.
+	for _, gate := range []string{"", "keeps-data"} {
+		plantest.CheckRules(t, []plantest.Rule{
+			{"a SAFE " + gate, tries + gate, hidesNothing, all, "SAFE HH"},
+			{"a stuck lock " + gate, tries + gate, but(script{"stuck": "--V", "long job": "V"}),
+				third + reads + stuck + stuck + ", long job", "UNSAFE HHV, job-time"},
+			{"a lesser harm " + gate, tries + gate, but(script{"own": "HV", "long job": "V"}), third + reads + ", long job", "UNSAFE HV, job-time"},
+			{"hides no loss " + gate, tries + gate, but(script{"own": "HV", "third client": "VV"}), thirdTwice, "UNSAFE V?"},
+			{"lost data " + gate, tries + gate, but(script{"own": "VH"}), "own", "UNSAFE VH"},
+		})
+	}
 }
 
-func TestLongJobMayBreakWhatNoGateNeeds(t *testing.T) {
-	const searches, gap = "own, long job", "INCOMPLETE HHH undecided, job-time"
+func TestLongJobMayBreakWhatNoGateOnALibraryLockNeeds(t *testing.T) {
+	const tries, searches, gap = "timed tries=job-time ", "own, long job", "INCOMPLETE HH undecided, job-time"
 	plantest.CheckRules(t, []plantest.Rule{
-		{"a gate on data", "tries=job-time keeps-data", but(script{"long job": "HV"}), searches, "SAFE HHH"},
-		{"needs the data", "tries=job-time keeps-data", but(script{"long job": "VH"}), searches, gap},
-		{"no gate", "tries=job-time", but(script{"long job": "HV"}), searches, gap},
+		{"a gate on data", tries + "library keeps-data", but(script{"long job": "HV"}), searches, "SAFE HH"},
+		{"needs the data", tries + "library keeps-data", but(script{"long job": "VH"}), searches, gap},
+		{"no gate", tries + "library", but(script{"long job": "HV"}), searches, gap},
+		{"a user's model", tries + "keeps-data", but(script{"long job": "HV"}), searches, gap},
 	})
 }
 
 func TestLockWithoutDataPromisesEveryProperty(t *testing.T) {
-	s := plantest.NewScenario(t, "tries=all keeps-data", but(script{"third client": "-V"}))
+	s := plantest.NewScenario(t, "timed tries=all keeps-data", but(script{"third client": "-V"}))
 	s.Plan.Properties = []string{plantest.GrantedTwice, "balance"}
 	safe := plantest.ParseOutcome("-H", false)
 	safe.Properties = append(safe.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
 
 	res, err := verdict.TryDefaults(s.Context(), s.Plan, safe)
-	if got := plantest.Summarize(res, err); got != "UNSAFE V?" || s.Searches() != "third client@6250" {
+	if got := plantest.Summarize(res, err); got != "UNSAFE VH" || s.Searches() != "third client@6250, third client@6250, long job" {
 		t.Errorf("got %q, after %s", got, s.Searches())
 	}
 }
 
 func TestStuckLockEndsTheWaitForAProof(t *testing.T) {
-	s := plantest.NewScenario(t, "tries=properties", but(script{"stuck": "--V"}))
+	s := plantest.NewScenario(t, "timed tries=properties", but(script{"stuck": "--V"}))
 	unproved := plantest.ParseOutcome("?H "+checker.LimitAbstraction, false)
 	unproved.Properties[0].Unproved = true
 
@@ -103,7 +115,7 @@ func TestStuckLockEndsTheWaitForAProof(t *testing.T) {
 }
 
 func TestLostDataLeavesNoPromiseToTry(t *testing.T) {
-	s := plantest.NewScenario(t, "tries=all keeps-data", nil) // any search would fail the test
+	s := plantest.NewScenario(t, "timed tries=all keeps-data", nil) // any search would fail the test
 	s.Plan.Properties = []string{plantest.LostData, "balance"}
 	lost := plantest.ParseOutcome("V", false)
 	lost.Properties = append(lost.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})

@@ -89,12 +89,14 @@ func statusOf(k *report.Compared) string {
 	return "passes"
 }
 
-func TestOnlyAnExplicitGateOnDataCoversFencedReads(t *testing.T) {
+func TestEveryExpectationCoversFencedReads(t *testing.T) {
 	forgetsReads := editedStarter(t, "newest := token[c];", "")
-	for expect, want := range map[string]string{"": "passes", ", expect: no-data-loss": "fails"} {
-		check := fmt.Sprintf("protocol: %q, faults: pause, params: {guard: fencing, clients: 2}%s", forgetsReads, expect)
-		if got := outcomeOf(t, check); got != want {
-			t.Errorf("%s: it %s", check, got)
+	for _, expect := range []string{"", ", expect: safe", ", expect: no-data-loss"} {
+		for workload, want := range map[string]string{"": "fails", ", workload: write": "passes"} {
+			check := fmt.Sprintf("protocol: %q, faults: pause, params: {guard: fencing, clients: 2%s}%s", forgetsReads, workload, expect)
+			if got := outcomeOf(t, check); got != want {
+				t.Errorf("%s: it %s", check, got)
+			}
 		}
 	}
 }

@@ -54,17 +54,25 @@ func TestCellsAnswerTheQuestion(t *testing.T) {
 	}
 }
 
-func TestOnlyAGateTriesDefaultsBesideLostData(t *testing.T) {
+func TestLibraryLockSkipsItsDefaultsOnlyOnceTheTableHasFailed(t *testing.T) {
 	req := request.Request{Pause: "5s", Faults: "failover=1", Params: params{"ttl": "30s"}}
-	for expect, want := range map[string]string{"": "safe", report.NoDataLoss: "incomplete"} {
-		table, _ := runTable(t, Request{Protocols: []string{"redis"}, Expect: expect, Request: req})
-		if got := table.Rows[0].Cell("pause=1").Verdict; got != want {
-			t.Errorf("--expect %q: the pause is %s, want %s", expect, got, want)
+	for _, c := range []struct {
+		expect   string
+		baseline bool
+		want     string
+	}{
+		{"", false, "safe"},
+		{report.NoDataLoss, false, "safe"},
+		{report.NoDataLoss, true, "incomplete"},
+	} {
+		table, _ := runTable(t, Request{Protocols: []string{"redis"}, Expect: c.expect, Baseline: c.baseline, Request: req})
+		if got := table.Rows[0].Cell("pause=1").Verdict; got != c.want {
+			t.Errorf("%+v: the pause is %s", c, got)
 		}
 	}
 }
 
-func TestGateOnDataCoversFencedReads(t *testing.T) {
+func TestEveryGateCoversFencedReads(t *testing.T) {
 	starter, err := os.ReadFile("../../../specs/starter/starter.murphi")
 	const records = "newest := token[c];"
 	if err != nil || strings.Count(string(starter), records) != 1 {
@@ -81,7 +89,8 @@ func TestGateOnDataCoversFencedReads(t *testing.T) {
 		{broken, report.NoDataLoss, "", true, false},
 		{broken, report.NoDataLoss, "", false, false},
 		{broken, report.NoDataLoss, "write", false, true},
-		{broken, "safe", "", true, true},
+		{broken, "safe", "", true, false},
+		{broken, "safe", "", false, false},
 		{intact, report.NoDataLoss, "", true, true},
 		{intact, report.NoDataLoss, "", false, true},
 	} {

@@ -93,10 +93,10 @@ func setRequest(req *request.Request, name, value string) bool {
 		req.Gaps = []checker.Gap{{Kind: checker.GapConfig}}
 	case "trusts-all":
 		req.Trusts = request.TrustRequest
-	case "tries": // a default, which needs a timed check for most of them
-		req.Timed = true
+	case "tries": // the search behind a default
 		req.Trusts &^= map[string]request.Trust{
-			"all": request.TrustDefaults, "clients": request.TrustClients, "properties": request.TrustProperties, "job-time": request.TrustJobTime,
+			"all": request.TrustDefaults, "clients": request.TrustClients, "workload": request.TrustWorkload,
+			"properties": request.TrustProperties, "job-time": request.TrustJobTime,
 		}[value]
 	default:
 		return false
@@ -140,6 +140,8 @@ func (s *Scenario) adjust(name, value string) bool {
 		req.Fair = true
 	case "cover":
 		req.Cover = "a cover"
+	case "library":
+		s.Plan.Library = true
 	case "no-properties":
 		s.Plan.Properties = nil
 	default:

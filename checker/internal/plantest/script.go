@@ -11,8 +11,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/property"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -49,25 +49,19 @@ func (s *Scenario) nameOf(p *plan.Plan, settings plan.Settings) string {
 	selectsProperties := !slices.Equal(p.Request.Properties, own.Request.Properties)
 	faults := murphi.FaultList(p.Settings.Faults)
 
-	// The searches behind a default.
-	switch {
-	case slices.Contains(p.Properties, subject.FailsOver) && faults == "none":
-		return "stuck/none"
-	case slices.Contains(p.Properties, subject.FailsOver):
-		return "stuck"
-	case p.Reads():
-		return "reads"
-	}
-
 	var parts []string
 	add := func(applies bool, part string) {
 		if applies {
 			parts = append(parts, part)
 		}
 	}
+	seeksStuckLock := own.Request.Timed && slices.Equal(p.Request.Properties, []string{Stuck})
 	isThirdClient := otherClients && own.Request.AnyClients == ""
+	add(p.Reads(), "reads")
+	add(seeksStuckLock, "stuck")
+	add(seeksStuckLock && p.Target != own.Target, "timed rules")
 	add(isThirdClient, "third client")
-	add(isThirdClient && selectsProperties, "data")
+	add(isThirdClient && selectsProperties && !seeksStuckLock, "data")
 	add(otherClients && !isThirdClient, strconv.Itoa(p.Clients()))
 	add(p.Target.HasPlainTokens(), "plain")
 	add(p.Request.Timed && !own.Request.Timed, "timed")
@@ -75,6 +69,8 @@ func (s *Scenario) nameOf(p *plan.Plan, settings plan.Settings) string {
 
 	switch {
 	case !otherFaults:
+	case isThirdClient || seeksStuckLock || p.Reads():
+		parts = append(parts, faults)
 	case selectsProperties:
 		parts = append(parts, "only "+faults)
 	case p.Request.Timed:
@@ -115,7 +111,7 @@ func (s *Scenario) run(p *plan.Plan, settings plan.Settings) (*checker.Result, e
 	}
 
 	res := ParseOutcome(outcome, p.Request.Timed)
-	s.fitToPlan(res, p, name)
+	s.fitToPlan(res, p)
 	if settings.Method == plan.Proof || settings.Method == plan.ProofWithoutStalls {
 		s.Goals = append(s.Goals, settings.Goals)
 		isNoGoal := func(q checker.PropertyResult) bool {
@@ -176,7 +172,7 @@ func (s *Scenario) Context() (ctx context.Context) {
 }
 
 // fitToPlan adds what a verdict reads of a result besides the decisions.
-func (s *Scenario) fitToPlan(res *checker.Result, p *plan.Plan, name string) {
+func (s *Scenario) fitToPlan(res *checker.Result, p *plan.Plan) {
 	for _, rule := range p.Model.Rules {
 		count := checker.RuleCount{Name: rule.Title, Taken: 1}
 		if rule.Name == "Accept" { // which makes a result vacuous
@@ -185,15 +181,13 @@ func (s *Scenario) fitToPlan(res *checker.Result, p *plan.Plan, name string) {
 		res.Rules = append(res.Rules, count)
 	}
 
-	renamed := map[string]map[string]string{
-		"reads":      {LostData: "no-lost-update"},
-		"stuck":      {Stuck: subject.FailsOver},
-		"stuck/none": {Stuck: subject.FailsOver},
-	}[name]
-	isReplayed := name == "stuck" || strings.Contains(name, "only ")
+	hasOtherFaults := !slices.Equal(p.Settings.Faults, s.Plan.Settings.Faults)
 	for i := range res.Properties {
 		q := &res.Properties[i]
-		q.Name = cmp.Or(renamed[q.Name], q.Name)
+		if p.Reads() && q.Name == LostData {
+			q.Name = "no-lost-update"
+		}
+		isReplayed := hasOtherFaults || q.Name == Stuck && s.Plan.Request.Timed
 		if isReplayed && q.Decision == checker.Violated {
 			q.Trace = cmp.Or(s.realTrace(p, q.Name), q.Trace)
 		}
@@ -286,6 +280,9 @@ func Summarize(res *checker.Result, err error) string {
 	}
 	if res.Durations == checker.DurationsUntested {
 		text += ", durations untested"
+	}
+	for _, shortfall := range res.Shortfalls {
+		text += "; " + report.ShortfallText(shortfall)
 	}
 	if res.Proof != nil && res.Verdict == checker.Unsafe {
 		text += fmt.Sprintf(", with %d", res.Proof.Clients)

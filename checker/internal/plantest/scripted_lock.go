@@ -27,7 +27,7 @@ type scriptedLock struct {
 // setModel applies a word to the model, and reports whether it is one for that.
 func (l *scriptedLock) setModel(name, value string) bool {
 	switch name {
-	case "timed", "given-durations", "default-durations", "tries":
+	case "timed", "given-durations", "default-durations":
 		l.hasTimers = true
 	case "worst-timing", "covered-durations":
 		l.AsksIfTimed = false

@@ -58,16 +58,17 @@ func TestGivenDurations(t *testing.T) {
 func TestDefaultDurations(t *testing.T) {
 	const defaults = "default-durations two-faults"
 	large := func(crash, full string) script {
-		return script{"own": "HHH", "timed": "??- states|" + full, "timed/none": "HH-", "timed/pause": "HH-", "timed/crash": crash}
+		return script{"own": "HHH", "timed": "??- states|" + full, "timed/none": "HH-", "timed/pause": "HH-", "timed/crash": crash, "timed/crash=1": "HH-"}
 	}
 	const alone = "own, timed@20000, timed/none@20000, timed/pause@20000, timed/crash@20000"
 	plantest.CheckRules(t, []plantest.Rule{
 		{"they are confirmed", "default-durations worst-timing", script{"own": "HHH", "timed": "HH-"}, "own, timed@20000", "SAFE HHH"},
 		{"they break the lock", defaults, script{"own": "HHH", "timed": "VH-"}, "own, timed@20000", "UNSAFE VH"},
 		{"a large search gives up", defaults, large("HH-", ""), alone, "SAFE HHH, durations untested"},
-		{"one fault makes them suspect", defaults, large("V?- budget", "VH-"), alone + ", timed", "UNSAFE VH"},
-		{"suspect ones are never excused", defaults, large("V?- budget", "??- states"), alone + ", timed", "INCOMPLETE ??H states"},
-		{"the model refuses one fault", defaults, large("error", ""), alone, "SAFE HHH, durations untested"},
+		{"one fault loses data", defaults, large("V?- budget", ""), alone, "UNSAFE V? states"},
+		{"a lesser harm may hide lost data", defaults, large("?V- budget", "VV-"), alone + ", timed", "UNSAFE VV"},
+		{"and stays if that is undecided", defaults + " first-harm", large("?V- budget", "??- states"), alone + ", timed", "UNSAFE ?V states"},
+		{"the model refuses one fault", defaults, large("error", ""), alone + ", timed/crash=1@20000", "SAFE HHH, durations untested"},
 		{"a limit below the budget is the user's", "default-durations max-states=19999",
 			large("HH-", ""), "own@19999, timed@19999", "INCOMPLETE ??H states"},
 		{"one that equals it changes nothing", "default-durations two-faults max-states=20000", large("HH-", ""),
@@ -96,7 +97,7 @@ func TestFurtherSearchesHaveSettingsOfTheirOwn(t *testing.T) {
 
 func TestFurtherSearchesGetPastAKnownViolation(t *testing.T) {
 	for own, isUnsafe := range map[string]bool{"HHH": false, "HVH": true} {
-		outcomes := script{"own": own, "worst": "??? states", "timed": "??- states", "timed/none": "HH-"}
+		outcomes := script{"own": own, "worst": "??? states", "timed": "??- states", "timed/none": "HH-", "timed/crash=1": "HH-"}
 		given := plantest.NewScenario(t, "given-durations worst-timing quick", outcomes)
 		plantest.Must(given.Reach())
 		worst, timed := given.Received["worst"], given.Received["timed"]
@@ -125,9 +126,10 @@ func TestAdviceKeepsItsBudget(t *testing.T) {
 		{"given durations stay undecided", "given-durations worst-timing",
 			script{"worst": "??? states", "timed": "??- states"}, "worst@14000, timed@20000, worst@200000", "INCOMPLETE ??H states"},
 		{"defaults are excused as in a check", "default-durations",
-			script{"timed": "??- states", "timed/none": "HH-"}, "timed@20000, timed/none@20000", "SAFE HHH, durations untested"},
-		{"suspect defaults are not", "default-durations",
-			script{"timed": "??- states", "timed/none": "VH-"}, "timed@20000, timed/none@20000", "INCOMPLETE ??H states"},
+			script{"timed": "??- states", "timed/none": "HH-", "timed/crash=1": "HH-"},
+			"timed@20000, timed/none@20000, timed/crash=1@20000", "SAFE HHH, durations untested"},
+		{"a violation without a fault counts", "default-durations",
+			script{"timed": "??- states", "timed/none": "VH-"}, "timed@20000, timed/none@20000", "UNSAFE V? states"},
 	} {
 		s := plantest.NewScenario(t, r.Words, r.Script)
 		own := plan.Answer{Result: plantest.ParseOutcome("HHH", false), Plan: s.Plan, Effort: plan.Effort{Budget: budget.Of(1_000_000)}}
@@ -162,7 +164,8 @@ func TestProofSaysThatItIgnoresDefaults(t *testing.T) {
 		{"it covers given ones", "any-clients given-durations worst-timing", "H--", "H--", 0},
 	} {
 		s := plantest.NewScenario(t, c.words, script{
-			"own": "H--", "timed": c.timed, "timed/none": "H--", "worst": "?-- states", "proof": c.proof, "worst/proof": "H--",
+			"own": "H--", "timed": c.timed, "timed/none": "H--", "timed/crash=1": "H--",
+			"worst": "?-- states", "proof": c.proof, "worst/proof": "H--",
 		})
 		if got := durations.ClientsTriedWithDefaults(s.Plan, plantest.Must(s.Reach())); got != c.want {
 			t.Errorf("%s: got %d clients, want %d", c.name, got, c.want)
