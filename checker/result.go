@@ -189,3 +189,11 @@ const (
 	LimitOneRun = "one run"
 	LimitWalks  = "random walks"
 )
+
+// PropertyNames returns the names of the result's properties, the most severe first.
+func (r *Result) PropertyNames() (names []string) {
+	for _, property := range r.Properties {
+		names = append(names, property.Name)
+	}
+	return names
+}

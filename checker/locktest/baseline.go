@@ -12,7 +12,6 @@ import (
 	"lockcheck/checker/compare/atomicfile"
 	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/worktree"
-	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/model/textfile"
 	"lockcheck/out"
@@ -33,7 +32,7 @@ func Baseline(t testing.TB, file string, locks []Lock, options ...verify.Option)
 
 	stored := baseline.File{Name: file, OfTable: true, Updater: updateVariable + "=1"}
 	updating := os.Getenv(updateVariable) == "1"
-	var replaced *report.Baseline
+	var replaced *baseline.Baseline
 	if updating {
 		replaced, err = stored.Replaced()
 	} else {
@@ -71,7 +70,7 @@ func (table *Table) requirePass(t testing.TB) {
 }
 
 // store writes the baseline, and logs how it differs from the one that it replaces, which may be nil.
-func (table *Table) store(t testing.TB, file baseline.File, replaced *report.Baseline) {
+func (table *Table) store(t testing.TB, file baseline.File, replaced *baseline.Baseline) {
 	t.Helper()
 	b, err := file.Of(table.Matrix, table.Checks)
 	if err != nil {
@@ -102,7 +101,7 @@ var updates sync.Map
 
 // claim fails if another test has stored a different baseline in a file. Both updates would pass,
 // and the next run would fail the first test.
-func claim(file, test string, b *report.Baseline) error {
+func claim(file, test string, b *baseline.Baseline) error {
 	var contents strings.Builder
 	if err := b.Write(&contents); err != nil {
 		return err

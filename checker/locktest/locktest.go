@@ -140,7 +140,7 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 // meets reports whether a result passes a test that wants a verdict.
 func meets(want checker.Verdict, r *report.Report) bool {
 	// A gap fails the test, but a constant invariant does not: its warning is logged.
-	j := report.Judge(&report.Compared{Report: r, Wanted: report.Wanted{Verdict: want.String()}}, nil)
+	j := report.Judge(&report.Compared{Report: r, Wanted: report.Wanted{Verdict: want.String()}})
 	return j.Differences == nil && r.Result.Verdict != checker.Incomplete
 }
 

@@ -237,11 +237,11 @@ func (c *Compared) Rejected() CaveatList {
 
 // Open reports whether the check left undecided something that the suite expects
 // it to decide.
-func (c *Compared) Open() bool { return c.Untested != "" || Judge(c, nil).Open() }
+func (c *Compared) Open() bool { return c.Untested != "" || Judge(c).Open() }
 
 // Judge records what the function [Judge] says of the check's expectations.
 func (c *Compared) Judge() {
-	j := Judge(c, nil)
+	j := Judge(c)
 	c.Wanted.Properties = j.Properties
 	c.Differences = append(c.Differences, j.Differences...)
 	c.Untested = cmp.Or(c.Untested, j.Untested)

@@ -191,7 +191,7 @@ func TestResultSaysHowItsDurationsWereChecked(t *testing.T) {
 }
 
 func TestPartlyUndecidedDataNeedsNoDurations(t *testing.T) {
-	own := checkWith("+no-stale-write; ?no-lost-write; -grant-exclusion").Report.Result
+	own := reportWith("+no-stale-write; ?no-lost-write; -grant-exclusion").Result
 	if (report.Evidence{Own: own, Durations: report.Required}).AwaitsDurations() {
 		t.Error("it promises that the data is safe")
 	}

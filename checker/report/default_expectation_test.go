@@ -34,7 +34,7 @@ func TestCheckWithoutAnExpectationMustKeepData(t *testing.T) {
 		}
 		r := &report.Report{Result: report.WithGaps(res, c.gaps...), Clients: 2}
 		outcome := func(expect string, hasBaseline bool) string {
-			j := report.Judge(&report.Compared{Report: r, Wanted: report.WantedBy(expect, nil, hasBaseline)}, nil)
+			j := report.Judge(&report.Compared{Report: r, Wanted: report.WantedBy(expect, nil, hasBaseline)})
 			switch {
 			case j.Differences != nil:
 				return "fails"

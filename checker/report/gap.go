@@ -76,7 +76,7 @@ func IsAboutScope(gap checker.Gap) bool {
 // openGaps returns the gaps that keep a check from passing, in the words of its place.
 func (c *Compared) openGaps() []checker.Gap {
 	res := c.Report.Result
-	expectsToHold := slices.ContainsFunc(propertyNames(res), c.Wanted.expectsToHold)
+	expectsToHold := slices.ContainsFunc(res.PropertyNames(), c.Wanted.expectsToHold)
 	reliesOnResult := res.HasGap() || c.Wanted.NoDataLoss || expectsToHold
 	onlyReports := c.Wanted.AnyResult && !c.Wanted.Baseline
 	if !reliesOnResult || onlyReports || c.Wanted.Verdict == checker.Incomplete.String() {
@@ -87,11 +87,11 @@ func (c *Compared) openGaps() []checker.Gap {
 	if c.Wanted.Baseline && !c.Wanted.expectsSomething() {
 		gaps = slices.DeleteFunc(gaps, IsAboutScope)
 	}
-	return c.inOwnWords(gaps)
+	return c.InOwnWords(gaps)
 }
 
-// inOwnWords rewrites gaps for the check of a suite, which has keys in place of flags.
-func (c *Compared) inOwnWords(gaps []checker.Gap) []checker.Gap {
+// InOwnWords rewrites gaps for the check of a suite, which has keys in place of flags.
+func (c *Compared) InOwnWords(gaps []checker.Gap) []checker.Gap {
 	for i, gap := range gaps {
 		if isInSuite := c.At.Line > 0; isInSuite && gap.InSuite != "" {
 			gaps[i].Fix = gap.InSuite
@@ -109,12 +109,6 @@ func (c *MatrixCell) Gaps() []checker.Gap {
 		return nil
 	}
 	return c.Check.Report.Result.Gaps
-}
-
-// hasOnlyAcceptedGaps reports whether the check is INCOMPLETE, but a baseline alone would accept that.
-func (c *Compared) hasOnlyAcceptedGaps() bool {
-	isRejected := func(gap checker.Gap) bool { return !IsAboutScope(gap) }
-	return c.Report != nil && c.Report.Result.HasGap() && !slices.ContainsFunc(c.Report.Result.Gaps, isRejected)
 }
 
 // VariationNote says why a result shows a run that the request's defaults rule out.

@@ -37,7 +37,7 @@ func TestSuiteNamesTheLineToAdd(t *testing.T) {
 	open := report.WithGaps(outcome("++"), checker.Gap{Why: "why", Fix: "add a flag", InSuite: "add a key"})
 	for line, want := range map[int]string{0: "why; add a flag", 7: "why; add a key"} {
 		check := &report.Compared{Report: &report.Report{Result: open}, At: report.Place{File: "f", Line: line}}
-		if got := report.Judge(check, nil).Untested; got != want {
+		if got := report.Judge(check).Untested; got != want {
 			t.Errorf("line %d: got %q, want %q", line, got, want)
 		}
 	}
@@ -88,21 +88,5 @@ func TestUnusedFlagIsSaidOnce(t *testing.T) {
 	open := report.WithGaps(outcome("++"), checker.Gap{Kind: checker.GapUnused, Why: "--reads fenced is not used"})
 	if got := caveats.Beside(open).Texts(); !slices.Equal(got, []string{caveats[1].Text}) {
 		t.Errorf("got %q", got)
-	}
-}
-
-func TestTableStoresOnlyAGapAboutScope(t *testing.T) {
-	for kind, want := range map[checker.GapKind]bool{
-		checker.GapUntested: true, checker.GapWeakened: true, checker.GapUnused: true, checker.GapJobTime: true,
-		checker.GapVacuous: false, checker.GapConfig: false, checker.GapModel: false,
-	} {
-		table, checks := murphiCell.run("+a")
-		check := &checks.Checks[0]
-		check.Report.Result = report.WithGaps(check.Report.Result, checker.Gap{Kind: kind, Why: "why", Fix: "fix"})
-		check.Wanted.Verdict = "safe" // which any gap leaves open
-		check.Judge()
-		if _, err := report.BaselineOfTable(table, checks); (err == nil) != want {
-			t.Errorf("%s: got %v", kind, err)
-		}
 	}
 }

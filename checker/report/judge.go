@@ -8,18 +8,10 @@ import (
 	"lockcheck/checker/report/words"
 )
 
-// Stored is what a baseline holds a check to.
-type Stored struct {
-	Check  BaselineCheck // zero if the baseline lacks the check
-	Cell   *MatrixCell   // today's cell, if the check belongs to a table
-	Strict bool          // a changed count, such as that of states, is an error
-}
-
 // A Judgement says how a result compares with what was expected of it. It fails if a difference is
 // an [Error]. Otherwise it passes unless it is Open.
 type Judgement struct {
-	Differences []Difference     // from the expectation
-	Changes     []Difference     // from the baseline
+	Differences []Difference
 	Properties  []WantedProperty // those expected, with [NoDataLoss] spelled out
 
 	// Unfinished says that a search ended before it decided something that is needed.
@@ -28,9 +20,6 @@ type Judgement struct {
 	Untested string
 	// Rejected holds the caveats because of which a SAFE is not accepted.
 	Rejected CaveatList
-	// Uncompared says that the counts of states were not compared, because the baseline's may be of
-	// a whole model, and today's are of a slice.
-	Uncompared bool
 }
 
 // Open reports whether the result cannot pass, even if nothing differs: it is unfinished, does not
@@ -38,22 +27,9 @@ type Judgement struct {
 // status is then 3.
 func (j Judgement) Open() bool { return j.Unfinished || j.Untested != "" || len(j.Rejected) > 0 }
 
-// Judge holds the result of a check to c.Wanted and c.FailOn, and to a baseline unless stored is
-// nil. It runs no search, and does not change its arguments. What is undecided neither passes nor differs.
-func Judge(c *Compared, stored *Stored) Judgement {
-	j := c.againstExpectation()
-	switch {
-	case stored == nil:
-	case stored.Cell != nil:
-		stored.compareCell(c, &j)
-	default:
-		stored.compareCheck(c, &j)
-	}
-	return j
-}
-
-// againstExpectation is the part of [Judge] that needs no baseline.
-func (c *Compared) againstExpectation() Judgement {
+// Judge holds the result of a check to c.Wanted and c.FailOn. It runs no search, and does not change its
+// argument. What is undecided neither passes nor differs.
+func Judge(c *Compared) Judgement {
 	if c.Report == nil {
 		return Judgement{Properties: c.Wanted.Properties, Unfinished: true, Untested: c.Pending}
 	}
@@ -97,7 +73,7 @@ func (c *Compared) wantedProperties() []WantedProperty {
 // IsJudgedByVerdict reports whether a check without an expectation must be SAFE. That is so if it has
 // no property about data, as a lock that only has to run a job once.
 func (c *Compared) IsJudgedByVerdict() bool {
-	return c.Wanted.ByDefault && c.Report != nil && !slices.ContainsFunc(propertyNames(c.Report.Result), words.LosesData)
+	return c.Wanted.ByDefault && c.Report != nil && !slices.ContainsFunc(c.Report.Result.PropertyNames(), words.LosesData)
 }
 
 // differences returns an error for the verdict, and for each wanted property, that was decided

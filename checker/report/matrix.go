@@ -114,7 +114,7 @@ type MatrixCell struct {
 	Worst     checker.Decision // for [MatrixRow.Worst]
 	Harm      string           // the property that makes Worst violated
 	Also      string           // for people: the other harms that its faults do alone, such as "stuck"
-	Findings  string           // for a baseline: the [Report.Findings] of a Go model's own search
+	Findings  string           // for a baseline: all that a Go model's own search has found
 	Upheld    string           // for a baseline: the properties of a user's model that hold, one on each line
 	Broken    string           // for a baseline: the most severe property that it upholds and the cell violates
 

@@ -25,9 +25,9 @@ func (w Wanted) expectsToHold(property string) bool {
 	return !w.NoDataLoss && slices.ContainsFunc(w.Properties, isExpected)
 }
 
-// isEssential reports whether an invariant is about lost data, or the user has selected it. Any other
+// IsEssential reports whether an invariant is about lost data, or the user has selected it. Any other
 // may be a placeholder.
-func (w Wanted) isEssential(invariant string) bool {
+func (w Wanted) IsEssential(invariant string) bool {
 	return words.LosesData(invariant) || slices.Contains(w.Selected, invariant)
 }
 
@@ -43,9 +43,9 @@ func (c *Compared) reliesOnSafety() bool {
 // cannotFail says why the check could not have found a violation that its gate relies on, or returns "".
 func (c *Compared) cannotFail() string {
 	claimsSafety := c.reliesOnSafety()
-	constant := c.constantsReliedOn()
+	constant := c.ConstantsReliedOn()
 	switch {
-	case claimsSafety && c.Report.acceptsNoWrite():
+	case claimsSafety && c.Report.AcceptsNoWrite():
 		return NoWrite + ", so no write can be shown to survive"
 	case len(constant) > 0:
 		return "no rule can violate " + constant[0]
@@ -55,38 +55,28 @@ func (c *Compared) cannotFail() string {
 	return ""
 }
 
-// cannotConfirm is like cannotFail for the invariants that held when a cell was stored.
-func (c *Compared) cannotConfirm(stored *record) string {
-	for _, invariant := range c.constantInvariants() {
-		if stored.has(upholds, invariant) && c.Wanted.isEssential(invariant) {
-			return "no rule can violate " + invariant
-		}
-	}
-	return ""
-}
-
-// constantsReliedOn returns the constant invariants that keep a gate from passing: those that it
+// ConstantsReliedOn returns the constant invariants that keep a gate from passing: those that it
 // expects to hold, and the essential ones if it relies on safety. Any other only gets a warning,
 // unless the gate would then pass without a single real invariant.
-func (c *Compared) constantsReliedOn() []string {
+func (c *Compared) ConstantsReliedOn() []string {
 	if !c.Wanted.isGate() {
 		return nil
 	}
 
-	constant := c.constantInvariants()
+	constant := c.ConstantInvariants()
 	isReal := func(invariant string) bool { return !slices.Contains(constant, invariant) }
 	if c.reliesOnSafety() && !slices.ContainsFunc(c.Report.invariants(), isReal) {
 		return constant
 	}
 	return slices.DeleteFunc(constant, func(invariant string) bool {
-		reliedOn := c.Wanted.expectsToHold(invariant) || c.reliesOnSafety() && c.Wanted.isEssential(invariant)
+		reliedOn := c.Wanted.expectsToHold(invariant) || c.reliesOnSafety() && c.Wanted.IsEssential(invariant)
 		return !reliedOn
 	})
 }
 
-// constantInvariants returns, sorted, the checked invariants that no rule can violate. It reads both
+// ConstantInvariants returns, sorted, the checked invariants that no rule can violate. It reads both
 // lists of caveats, because a cell may show the report of a search for only some of its properties.
-func (c *Compared) constantInvariants() (names []string) {
+func (c *Compared) ConstantInvariants() (names []string) {
 	for _, caveat := range slices.Concat(c.Caveats, c.Report.CaveatList) {
 		if caveat.About == AboutConstantInvariant {
 			names = append(names, caveat.Step)
@@ -105,7 +95,7 @@ func (r *Report) invariants() (names []string) {
 	return names
 }
 
-// acceptsNoWrite reports whether the lock is safe only because it gets no work done.
-func (r *Report) acceptsNoWrite() bool {
+// AcceptsNoWrite reports whether the lock is safe only because it gets no work done.
+func (r *Report) AcceptsNoWrite() bool {
 	return slices.ContainsFunc(r.CaveatList, func(c Caveat) bool { return c.About == AboutNoWrite })
 }

@@ -373,3 +373,9 @@ func (p Place) String() string {
 // Branches lists, for each state of a trace from the start state on, the steps
 // that were enabled and not taken.
 type Branches [][]string
+
+// UpholdsSomething reports whether some property holds, whatever the verdict. The search has then
+// seen every state.
+func (r *Report) UpholdsSomething() bool {
+	return slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Decision == checker.Holds })
+}

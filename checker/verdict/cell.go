@@ -20,9 +20,8 @@ type Cell struct {
 	Request request.Request  // of its own check
 	Result  *report.Compared // of that check; [Pursue] updates it
 	Lock    Lock
-	Subsets []*Cell              // those whose runs are all runs of this one; they precede it
-	Row     []*Cell              // all cells of the lock
-	Stored  report.BaselineCheck // zero unless the baseline to compare with has the cell
+	Subsets []*Cell // those whose runs are all runs of this one; they precede it
+	Stored  Stored  // zero unless the baseline to compare with has the cell
 	// Unmodelled says which of the user's settings the lock lacks, if one of them only changes when a lease ends.
 	Unmodelled string
 
@@ -35,6 +34,15 @@ type Cell struct {
 
 	properties []decidedProperty // only for EveryProperty, the most severe first
 	others     *report.Compared  // the result of the search for all of them, if it has run early
+}
+
+// Stored is what a baseline says of the properties that a cell's own check has today.
+type Stored struct {
+	WasSafe bool     // its searches found no violation
+	Held    []string // those that held, also under another position
+	// Unknown are those that no stored cell of the lock mentions. A cell stores only one violation, so
+	// such a property is new, or has never held.
+	Unknown []string
 }
 
 // A Demand says how much of a cell must be decided, and at what cost.

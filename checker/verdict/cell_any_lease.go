@@ -29,7 +29,7 @@ func (c *Cell) searchAnyLease() []FollowUp {
 		if paused.Verdict() == checker.Unsafe.String() {
 			return
 		}
-		if report.Judge(paused, nil).Unfinished {
+		if report.Judge(paused).Unfinished {
 			if paused.Wanted.Baseline { // it must not store a gap that a finished search might close
 				c.Result.Pending = c.Unmodelled + ", and the check with pauses of any length did not finish: " + whyEnded(paused)
 			}

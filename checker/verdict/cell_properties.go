@@ -76,33 +76,14 @@ func (c *Cell) propertiesThatAre(decision checker.Decision) (names []string) {
 	return names
 }
 
-func (c *Cell) propertyNames() (names []string) {
-	for _, p := range c.properties {
-		names = append(names, p.name)
-	}
-	return names
-}
-
-// heldWhenStored reports whether a property held when the cell was stored, or may have under another position.
-func (c *Cell) heldWhenStored(property string) bool {
-	return slices.Contains(c.Stored.Watched(c.propertyNames()), property)
-}
-
-// unstored returns the properties with a decision in c of which the model's stored cells say nothing.
-// A cell stores only one violation, so such a property is new, or has never held.
+// unstored returns the properties with a decision in c of which the baseline says nothing.
 func (c *Cell) unstored(decision checker.Decision) []string {
-	if c.Stored.Constant == nil { // older baselines list too little
-		return nil
-	}
-	today := c.propertyNames()
-	return slices.DeleteFunc(c.propertiesThatAre(decision), func(name string) bool {
-		return slices.ContainsFunc(c.Row, func(other *Cell) bool { return other.Stored.Mentions(name, today) })
-	})
+	return slices.DeleteFunc(c.propertiesThatAre(decision), func(name string) bool { return !slices.Contains(c.Stored.Unknown, name) })
 }
 
 // unconfirmed returns the undecided properties that held when the cell was stored.
 func (c *Cell) unconfirmed() []string {
-	return slices.DeleteFunc(c.propertiesThatAre(checker.Undecided), func(name string) bool { return !c.heldWhenStored(name) })
+	return slices.DeleteFunc(c.propertiesThatAre(checker.Undecided), func(name string) bool { return !slices.Contains(c.Stored.Held, name) })
 }
 
 // fullRequest returns the check of a cell without the stop at its first violation. It selects no
@@ -192,7 +173,7 @@ func (c *Cell) confirmStoredProperties() []FollowUp {
 		return nil
 	}
 	// A cell that was SAFE fails whatever else it violates, and a bug can multiply the states.
-	if c.Stored.SearchedVerdict() == checker.Safe.String() && c.brokenProperty() != nil {
+	if c.Stored.WasSafe && c.brokenProperty() != nil {
 		return nil
 	}
 	return c.followUp(c.fullRequest(), func(result *report.Compared) {
@@ -211,7 +192,7 @@ func notDecided(properties []string, result *report.Compared) string {
 // A liveness property comes last, because a run that ends at a failed assertion also looks stuck.
 func (c *Cell) brokenProperty() (broken *decidedProperty) {
 	for i, p := range c.properties {
-		if p.decision != checker.Violated || !c.heldWhenStored(p.name) {
+		if p.decision != checker.Violated || !slices.Contains(c.Stored.Held, p.name) {
 			continue
 		}
 		if p.kind != "liveness" {

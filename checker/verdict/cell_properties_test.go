@@ -9,7 +9,7 @@ import (
 )
 
 // watchedCell returns a cell that has recorded its properties for a baseline.
-func watchedCell(result *report.Compared, stored report.BaselineCheck) *Cell {
+func watchedCell(result *report.Compared, stored Stored) *Cell {
 	c := cellOf("all", result)
 	c.Extent, c.Stored = EveryProperty, stored
 	c.recordProperties()
@@ -45,7 +45,7 @@ func TestSearchForOtherPropertiesMaySpareThatForHarms(t *testing.T) {
 		"it leaves a failure open": {with(violated, violated, undecided), 2},
 		"it does not start":        {noResult(), 2},
 	} {
-		c := watchedCell(with(undecided, undecided, undecided), report.BaselineCheck{})
+		c := watchedCell(with(undecided, undecided, undecided), Stored{})
 		c.Stores = true
 		searches := 0
 		err := Pursue([]*Cell{c}, func(wanted []FollowUp) error {
@@ -83,7 +83,7 @@ func TestFewerRunsShowOnlyViolations(t *testing.T) {
 		{undecided(ownRule), violated(twoGrants), report.SameRuns, checker.Undecided},
 		{holds(ownRule), undecided(ownRule), report.SameRuns, checker.Holds},
 	} {
-		c := watchedCell(resultOf(tt.own), report.BaselineCheck{})
+		c := watchedCell(resultOf(tt.own), Stored{})
 		c.learn(resultOf(tt.found), tt.runs)
 		if got := c.properties[0].decision; got != tt.want {
 			t.Errorf("case %d: got %v, want %v", i, got, tt.want)
@@ -93,10 +93,10 @@ func TestFewerRunsShowOnlyViolations(t *testing.T) {
 
 func TestSearchForThePropertiesBesideAViolation(t *testing.T) {
 	const noSearch = 0
-	held := report.BaselineCheck{Verdict: "unsafe", Holds: twoGrants}
+	held := Stored{Held: []string{twoGrants}}
 	for name, c := range map[string]struct {
 		result *report.Compared
-		stored *report.BaselineCheck // nil while the baseline is written
+		stored *Stored // nil while the baseline is written
 		want   int64
 	}{
 		"it is stored":          {lostData(), nil, 1_000_000},
@@ -104,10 +104,10 @@ func TestSearchForThePropertiesBesideAViolation(t *testing.T) {
 		"all is decided":        {lesserHarm(), nil, noSearch},
 		"it has no violation":   {incompleteResult(), nil, noSearch},
 		"the property has held": {lostData(), &held, 1_000_000},
-		"the property is new":   {lostData(), &report.BaselineCheck{Constant: new("")}, 1_000_000},
-		"an older baseline":     {lostData(), &report.BaselineCheck{}, noSearch},
+		"the property is new":   {lostData(), &Stored{Unknown: []string{twoGrants}}, 1_000_000},
+		"an older baseline":     {lostData(), &Stored{}, noSearch},
 	} {
-		var check report.BaselineCheck
+		var check Stored
 		if c.stored != nil {
 			check = *c.stored
 		}
@@ -135,7 +135,7 @@ func TestOnlyAReproducibleLimitLetsABaselineOmitAProperty(t *testing.T) {
 		"no result":      {true, noResult(), false, true},
 		"it is compared": {false, lostData(), false, false},
 	} {
-		cell := watchedCell(lostData(), report.BaselineCheck{Holds: twoGrants})
+		cell := watchedCell(lostData(), Stored{Held: []string{twoGrants}})
 		cell.Stores = c.stores
 		cell.searchOtherProperties()[0].Record(c.further)
 		if pending := cell.Result.Pending; (cell.Unwatched != "") != c.noted || (pending != "") != c.open {
@@ -148,7 +148,7 @@ func TestStoredPropertyMustBeConfirmedOrBroken(t *testing.T) {
 	twoOpen := func() *report.Compared {
 		return resultOf(violated(staleWrite), undecided(twoGrants), undecided(ownRule))
 	}
-	stored := report.BaselineCheck{Verdict: "safe", Holds: twoGrants + "," + ownRule}
+	stored := Stored{WasSafe: true, Held: []string{twoGrants, ownRule}}
 	for name, c := range map[string]struct {
 		own, further *report.Compared // further is nil if there is no such search
 		open         bool
@@ -171,7 +171,7 @@ func TestStoredPropertyMustBeConfirmedOrBroken(t *testing.T) {
 
 func TestCellThatWasSafeFailsWithoutAnUnlimitedSearch(t *testing.T) {
 	for verdict, want := range map[string]int{"safe": 0, "unsafe": 1} {
-		c := watchedCell(lostData(), report.BaselineCheck{Verdict: verdict, Holds: staleWrite + "," + twoGrants})
+		c := watchedCell(lostData(), Stored{WasSafe: verdict == "safe", Held: []string{staleWrite, twoGrants}})
 		broken, _ := c.Broken()
 		if got := len(c.confirmStoredProperties()); got != want || broken != staleWrite {
 			t.Errorf("was %s: %d searches, want %d; %q is broken", verdict, got, want, broken)
@@ -182,7 +182,7 @@ func TestCellThatWasSafeFailsWithoutAnUnlimitedSearch(t *testing.T) {
 func TestStuckLockIsTheLastPropertyToBlame(t *testing.T) {
 	const stuck = "recoverable"
 	own := resultOf(ofKind("liveness", violated(stuck)), violated(ownRule))
-	c := watchedCell(own, report.BaselineCheck{Verdict: "safe", Holds: stuck + "," + ownRule})
+	c := watchedCell(own, Stored{WasSafe: true, Held: []string{stuck, ownRule}})
 	if broken, _ := c.Broken(); broken != ownRule {
 		t.Errorf("%q is broken", broken)
 	}

@@ -127,7 +127,6 @@ func cellOf(faults string, result *report.Compared, subsets ...*Cell) *Cell {
 	result.Name = faults
 	result.Command = "--faults " + faults
 	c := &Cell{Demand: Demand{Extent: WorstHarm}, Faults: faults, Result: result, Lock: fakeLock{}, Subsets: subsets}
-	c.Row = []*Cell{c}
 	return c
 }
 

@@ -15,8 +15,8 @@
 //   - INCOMPLETE otherwise. That includes a gap, which is a reason why complete searches do not answer
 //     the request. Package caveat finds gaps, and a request can bring further ones in Request.Gaps.
 //
-// [report.Judge] then holds a result to an expectation or a baseline. It fails (exit 1) if something
-// decided contradicts those. It is open (exit 3) if something needed is undecided or not covered, if the
+// [report.Judge] then holds a result to its expectation. It fails (exit 1) if something
+// decided contradicts that. It is open (exit 3) if something needed is undecided or not covered, if the
 // check could not have failed, or if --fail-on rejects a caveat.
 //
 // [Reach] ends with [searchDefaults]. A violation behind a default belongs to a variation of the check, which

@@ -1,122 +1,197 @@
-// Package baseline reads, updates and replaces the file of a baseline, for the command line and for
-// Go tests alike.
-//
-// It supports lockcheck's own packages and is no part of the API: any release may change it.
 package baseline
 
 import (
+	"bytes"
+	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"regexp"
+	"io"
+	"slices"
 	"strings"
 
-	"lockcheck/checker/compare/atomicfile"
+	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
-	"lockcheck/model/textfile"
+	"lockcheck/checker/report/words"
 )
 
-// MaxBytes leaves 6 KB for each check of the largest suite.
-const MaxBytes = 64 << 20
+// Schema identifies the file format of a baseline.
+const Schema = "lockcheck/baseline/v1"
 
-// A File is where a table or a suite keeps its baseline.
-type File struct {
-	Name    string
-	OfTable bool
-	// Updater is what the user gives to update the file, such as "--update-baseline". Messages name it.
-	Updater string
+// Baseline holds the stored verdicts and counts of a suite, or the cells of a table.
+type Baseline struct {
+	Schema string  `json:"schema"`
+	Checks []Check `json:"checks"` // sorted by name
+
+	// Uncompared names the checks whose states, transitions and depth were not
+	// compared, because they were counted on a slice and the stored ones may not be.
+	Uncompared []string `json:"-"`
+
+	byName map[string]*Check // built on first use
 }
 
-// Read returns the baseline to compare with. read is [textfile.ReadFile], or a function like it.
-func (f File) Read(read func(name string, limit int64) ([]byte, error)) (*report.Baseline, error) {
-	text, err := read(f.Name, MaxBytes)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("there is no baseline %s; %s writes it", phrase.Quote(f.Name), f.Updater)
-	case errors.Is(err, textfile.ErrConflict):
-		return nil, fmt.Errorf("%w; %s rewrites the file", err, f.Updater)
-	case err != nil:
-		return nil, err
-	}
+// Check is the stored result of one check.
+type Check struct {
+	Name    string  `json:"name"`
+	Verdict string  `json:"verdict"`
+	Counts  *Counts `json:"counts"` // nil unless the result is reproducible
+	// Gaps lists, separated by commas, the kinds of gap that make the verdict INCOMPLETE.
+	Gaps string `json:"gaps,omitempty"`
+	// JobUnder is the bound of a gap about the job's time.
+	JobUnder string `json:"job_under,omitempty"`
+	// Cell is set for a table: the verdict, with the violated property or the mark of a SAFE.
+	Cell string `json:"cell,omitempty"`
+	// Holds lists, separated by commas, the properties on which the cell of a table rests. For a
+	// user's Murphi model, also in a suite, it lists all that hold and could have failed.
+	Holds string `json:"holds,omitempty"`
+	// Constant lists likewise the invariants of such a model that no rule can violate. It is nil for
+	// other models, and in the baselines of release 0.9.0 and earlier.
+	Constant *string `json:"constant,omitempty"`
+	// Reaches has a line for each of [report.Report.ReachedHazards].
+	Reaches string `json:"reaches,omitempty"`
+	// Findings are the [Findings] of a Go model's cell.
+	Findings string `json:"findings,omitempty"`
+}
 
-	b, err := f.parse(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", phrase.Quote(f.Name), err)
+// Counts are the statistics of a search.
+type Counts struct {
+	States      int64          `json:"states"`
+	Transitions int64          `json:"transitions"`
+	Depth       int            `json:"depth"`
+	Traces      map[string]int `json:"traces"` // counterexample length by property
+	Rules       []string       `json:"rules"`  // that fired, sorted
+}
+
+// OfSuite returns the baseline of a suite. Every check must have run.
+func OfSuite(c *report.Comparison) (*Baseline, error) {
+	b := &Baseline{Schema: Schema, Checks: []Check{}}
+	for i := range c.Checks {
+		k := &c.Checks[i]
+		if k.Report == nil {
+			return nil, fmt.Errorf("check %q has no result: %s", k.Name, k.Skipped)
+		}
+		if l := k.Report.Result.Limit; l != nil && l.Kind == checker.LimitInterrupt {
+			return nil, fmt.Errorf("check %q was interrupted", k.Name)
+		}
+		b.Checks = append(b.Checks, storedCheck(k))
+	}
+	slices.SortFunc(b.Checks, func(x, y Check) int { return strings.Compare(x.Name, y.Name) })
+	return b, nil
+}
+
+// storedCheck returns what a baseline records of a suite's check, which must have a report.
+func storedCheck(k *report.Compared) Check {
+	stored := Check{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result), Reaches: strings.Join(k.Report.ReachedHazards, "\n")}
+	stored.recordGaps(k.Report.Result)
+	if isUsersMurphi(k.Report) {
+		stored.recordProperties(k, holdingProperties(k.Report.Result))
+	}
+	return stored
+}
+
+// recordGaps stores the gaps because of which a result is INCOMPLETE.
+func (c *Check) recordGaps(res *checker.Result) {
+	if !res.HasGap() {
+		return
+	}
+	var kinds []string
+	for _, gap := range res.Gaps {
+		kinds = append(kinds, string(gap.Kind))
+		if gap.Kind == checker.GapJobTime {
+			c.JobUnder = cmp.Or(gap.Bound, unknownBound)
+		}
+	}
+	c.Gaps = strings.Join(slices.Compact(kinds), ",")
+}
+
+// unknownBound stands for a limit on the job's time that no search has found.
+const unknownBound = "some limit"
+
+// SearchedVerdict returns the stored verdict, or "safe" if only gaps have made it INCOMPLETE.
+func (c Check) SearchedVerdict() string {
+	if c.Gaps != "" {
+		return words.Safe
+	}
+	return c.Verdict
+}
+
+func countsOf(res *checker.Result) *Counts {
+	if res.CutShort() {
+		return nil
+	}
+	n := &Counts{States: res.States, Transitions: res.Transitions, Depth: res.Depth, Traces: tracesOf(res), Rules: []string{}}
+	for _, r := range res.Rules {
+		if r.Taken > 0 {
+			n.Rules = append(n.Rules, r.Name)
+		}
+	}
+	slices.Sort(n.Rules)
+	n.Rules = slices.Compact(n.Rules)
+	return n
+}
+
+func tracesOf(res *checker.Result) map[string]int {
+	steps := map[string]int{}
+	for _, p := range res.Properties {
+		if p.Decision == checker.Violated && p.IsShortest() { // another length says nothing about the model
+			steps[p.Name] = p.Depth
+		}
+	}
+	return steps
+}
+
+// Write writes the baseline as JSON. Equal results give equal bytes.
+func (b *Baseline) Write(w io.Writer) error {
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+	enc.SetIndent("", "  ")
+	return enc.Encode(b)
+}
+
+// Parse parses what [Baseline.Write] wrote.
+func Parse(text []byte) (*Baseline, error) {
+	// The schema comes first: in another format, unknown fields are only a symptom.
+	var head struct{ Schema string }
+	switch err := json.Unmarshal(text, &head); {
+	case err != nil && bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")):
+		return nil, invalidBaseline(text, err)
+	case !strings.HasPrefix(head.Schema, "lockcheck/"): // quote nothing: the file may hold secrets
+		return nil, fmt.Errorf("not a baseline, which is JSON with the schema %s", Schema)
+	case head.Schema != Schema:
+		return nil, fmt.Errorf("its schema is %q; this lockcheck reads %s", head.Schema, Schema)
+	}
+	dec := json.NewDecoder(bytes.NewReader(text))
+	dec.DisallowUnknownFields()
+	b := &Baseline{}
+	if err := dec.Decode(b); err != nil {
+		return nil, invalidBaseline(text, err)
+	}
+	seen := map[string]bool{}
+	for i, c := range b.Checks {
+		switch {
+		case c.Name == "":
+			return nil, fmt.Errorf("check %d has no name", i+1)
+		case seen[c.Name]:
+			return nil, fmt.Errorf("duplicate check %q", c.Name)
+		case !slices.Contains([]string{words.Safe, words.Unsafe, words.Incomplete}, c.Verdict):
+			return nil, fmt.Errorf("check %q has the verdict %q; want safe, unsafe or incomplete", c.Name, c.Verdict)
+		}
+		seen[c.Name] = true
 	}
 	return b, nil
 }
 
-var errOtherKind = errors.New("a table and a suite cannot share a baseline; name another file")
-
-func (f File) parse(text []byte) (*report.Baseline, error) {
-	b, err := report.ReadBaseline(text)
-	if err != nil || len(b.Checks) == 0 {
-		return b, err
+// invalidBaseline adds the line to an error of package json.
+func invalidBaseline(text []byte, err error) error {
+	cause := strings.TrimPrefix(err.Error(), "json: ")
+	var offset int
+	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
+		offset = int(e.Offset) - 1
+	} else if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		offset, cause = int(e.Offset)-1, strings.TrimPrefix(e.Field+": unexpected "+e.Value, ": ")
+	} else if key, ok := strings.CutPrefix(cause, "unknown field "); ok {
+		offset = bytes.Index(text, []byte(key))
+		cause += "; if a later release wrote the file, upgrade lockcheck"
 	}
-
-	storesTable := b.Checks[0].Cell != ""
-	if storesTable != f.OfTable {
-		return nil, errOtherKind
-	}
-	return b, nil
-}
-
-// damaged matches an empty file, and a baseline that was cut short or has a merge conflict.
-var damaged = regexp.MustCompile(`\A\x{FEFF}?(<{7}.*)?\s*(\z|\{\s*(<{7}.*\s*)?"schema":\s*"` + report.BaselineSchema + `")`)
-
-// Replaced returns the baseline that an update replaces, or nil if it is missing or damaged. It fails
-// for any other file, which an update must not overwrite.
-func (f File) Replaced() (*report.Baseline, error) {
-	if info, err := os.Stat(f.Name); err != nil || !info.Mode().IsRegular() {
-		return nil, nil // creating the file reports any error
-	}
-	text, err := textfile.ReadFile(f.Name, MaxBytes)
-	if errors.Is(err, textfile.ErrConflict) {
-		text, err = os.ReadFile(f.Name)
-	}
-	if err != nil {
-		return nil, err
-	}
-
-	b, err := f.parse(text)
-	notABaseline := err != nil && !damaged.Match(text)
-	if notABaseline || errors.Is(err, errOtherKind) {
-		return nil, fmt.Errorf("%s will not replace %s: %w", f.Updater, phrase.Quote(f.Name), err)
-	}
-	return b, nil
-}
-
-// Of returns the baseline of a run. table is nil for a suite. It fails if a result is undecided.
-func (f File) Of(table *report.Matrix, checks *report.Comparison) (b *report.Baseline, err error) {
-	if f.OfTable {
-		b, err = report.BaselineOfTable(table, checks)
-	} else {
-		b, err = report.BaselineOf(checks)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s was not updated: %w", phrase.Quote(f.Name), err)
-	}
-	return b, nil
-}
-
-// Store commits b to a file, and says which changes that accepts. replaced is from [File.Replaced].
-func Store(to *atomicfile.File, b, replaced *report.Baseline) (summary string, err error) {
-	if err := b.Write(to); err != nil {
-		return "", err
-	}
-	if err := to.Commit(); err != nil {
-		return "", err
-	}
-
-	name := phrase.Quote(to.Name)
-	if replaced == nil {
-		return "Wrote " + name + ", which accepts every result of this run.", nil
-	}
-	changes := b.Changes(replaced)
-	if changes == nil {
-		return "Updated " + name + "; no outcome has changed.", nil
-	}
-	return "Updated " + name + ", and accepted these changes:\n- " + strings.Join(changes, "\n- "), nil
+	return fmt.Errorf("line %d: invalid baseline: %s", 1+bytes.Count(text[:max(offset, 0)], []byte("\n")), cause)
 }

@@ -1,85 +1,171 @@
-package baseline_test
+package baseline
 
 import (
-	"os"
+	"bytes"
 	"strings"
 	"testing"
 
-	"lockcheck/checker/compare/atomicfile"
-	"lockcheck/checker/compare/baseline"
+	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/model/textfile"
 )
 
-var tableFile = baseline.File{Name: "b.json", OfTable: true, Updater: "-update"}
+func TestReadBaselineNamesCauseAndLine(t *testing.T) {
+	const head, check = `{"schema": "lockcheck/baseline/v1",` + "\n", `{"name": "a", "verdict": "safe"}`
+	for _, c := range []struct{ text, want string }{
+		{"{", "line 1: invalid baseline: unexpected end"},
+		{"[]", "not a baseline"},
+		{`{"schema": "lockcheck/result/v1", "tool": ""}`, "reads lockcheck/baseline/v1"},
+		{head + `"check": []}`, `line 2: invalid baseline: unknown field "check"; if a later release wrote the file, upgrade lockcheck`},
+		{head + "\"checks\": []}\n{}", "line 3: invalid baseline: invalid character '{'"},
+		{head + `"checks": [{"name": "a", "verdict": "sure"}]}`, `the verdict "sure"`},
+		{head + `"checks": [` + check + ", {}]}", "check 2 has no name"},
+		{head + "\"checks\": \"a\n\"}", "line 2: invalid baseline: invalid character"},
+		{head + `"checks": [` + check + "," + check + "]}", `duplicate check "a"`},
+		{head + "\"checks\": 1\n}", "line 2: invalid baseline: checks: unexpected number"},
+		{head + `"checks": [{"counts": {"states": "many"}}]}`, "line 2: invalid baseline: checks.counts.states: unexpected string"},
+	} {
+		if _, err := Parse([]byte(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s: got %v, want %s", c.text, err, c.want)
+		}
+	}
+}
 
-const (
-	head    = `{"schema": "lockcheck/baseline/v1", "checks": [`
-	ofTable = head + `{"name": "a", "verdict": "safe", "cell": "SAFE"}]}`
-	ofSuite = head + `{"name": "a", "verdict": "safe"}]}`
-)
-
-func TestUpdateReplacesOnlyABaselineOfItsKind(t *testing.T) {
-	t.Chdir(t.TempDir())
+func TestSliceIsNotComparedWithWholeModel(t *testing.T) {
 	for _, c := range []struct {
-		text, readError string
-		replaceable     bool
+		stored, now        int64
+		sliced, limited    bool
+		differs, unrelated bool
 	}{
-		{ofTable, "", true},
-		{head + "]}", "", true},
-		{"", "not a baseline", true},
-		{head, "invalid baseline", true},
-		{"<<<<<<< ours\n" + ofTable + "\n=======\n" + ofTable + "\n>>>>>>> theirs\n", "-update rewrites the file", true},
-		{ofSuite, "cannot share a baseline", false},
-		{`{"name": "my-service"}`, "not a baseline", false},
+		{stored: 9_000_000, now: 40_000, sliced: true, unrelated: true},
+		{stored: 600_000, now: 700_000, sliced: true, limited: true, unrelated: true},
+		{stored: 700_000, now: 700_000, sliced: true},
+		{stored: 700_000, now: 700_000, sliced: true, limited: true},
+		{stored: 500_001, now: 40_000, sliced: true, unrelated: true},
+		{stored: 500_000, now: 40_000, sliced: true, differs: true},
+		{stored: 9_000_000, now: 40_000, differs: true},
+		{stored: 41_000, now: 40_000, sliced: true, differs: true},   // a whole model this small is not sliced
+		{stored: 600_000, now: 700_000, sliced: true, differs: true}, // a slice is not larger than the whole
 	} {
-		if err := os.WriteFile(tableFile.Name, []byte(c.text), 0o600); err != nil {
-			t.Fatal(err)
+		res := &checker.Result{Verdict: checker.Unsafe, States: c.now, Transitions: 2 * c.now, Sliced: c.sliced}
+		if c.limited {
+			res.Limit = &checker.Limit{Kind: checker.LimitStates}
 		}
-
-		_, err := tableFile.Read(textfile.ReadFile)
-		if (err == nil) != (c.readError == "") || err != nil && !strings.Contains(err.Error(), c.readError) {
-			t.Errorf("reading %q: got %v, want %q", c.text, err, c.readError)
-		}
-		if _, err := tableFile.Replaced(); (err == nil) != c.replaceable {
-			t.Errorf("replacing %q: got %v", c.text, err)
+		k := &report.Compared{Name: "a", Report: &report.Report{Result: res}}
+		b := &Baseline{Checks: []Check{{Name: "a", Verdict: "unsafe", Counts: &Counts{States: c.stored, Transitions: 2 * c.stored}}}}
+		if b.CompareCheck(k, true); k.Failed() != c.differs || (len(b.Uncompared) > 0) != c.unrelated {
+			t.Errorf("%+v: differences %v, not compared %v", c, k.Differences, b.Uncompared)
 		}
 	}
 }
 
-func TestStoreSaysWhatItAccepts(t *testing.T) {
-	t.Chdir(t.TempDir())
-	if _, err := tableFile.Read(textfile.ReadFile); err == nil || !strings.HasSuffix(err.Error(), "-update writes it") {
-		t.Errorf("without a file: got %v", err)
+// result returns a complete search in which some properties are violated, and no-lost-write holds.
+func result(violated ...string) *checker.Result {
+	res := &checker.Result{Verdict: checker.Safe, States: 10, Properties: []checker.PropertyResult{{Name: "no-lost-write", Decision: checker.Holds}}}
+	for _, name := range violated {
+		res.Verdict = checker.Unsafe
+		res.Properties = append(res.Properties, checker.PropertyResult{Name: name, Kind: "invariant", Decision: checker.Violated, Depth: 3})
 	}
+	return res
+}
 
-	for _, c := range []struct{ verdict, want string }{
-		{"safe", "Wrote b.json, which accepts every result of this run."},
-		{"safe", "Updated b.json; no outcome has changed."},
-		{"unsafe", "Updated b.json, and accepted these changes:\n- a: was SAFE, now UNSAFE"},
+func with(res *checker.Result, change func(*checker.Result)) *checker.Result {
+	change(res)
+	return res
+}
+
+func comparison(res *checker.Result) *report.Comparison {
+	return &report.Comparison{Checks: []report.Compared{{Name: "a", Report: &report.Report{Result: res}}}}
+}
+
+var (
+	passes = report.Tally{Checks: 1, Expected: 1}
+	warns  = report.Tally{Checks: 1, Changed: 1}
+	fails  = report.Tally{Checks: 1, Differ: 1}
+	open   = report.Tally{Checks: 1, Open: 1}
+)
+
+func TestWhatFailsABaseline(t *testing.T) {
+	for name, c := range map[string]struct {
+		before, now  *checker.Result
+		want, strict report.Tally
+	}{
+		"the same":                   {result("p"), result("p"), passes, passes},
+		"newly unsafe":               {result(), result("p"), fails, fails},
+		"newly safe":                 {result("p"), result(), fails, fails},
+		"one more violation":         {result("p"), result("p", "q"), fails, fails},
+		"one violation fewer":        {result("p", "q"), result("p"), fails, fails},
+		"one more state":             {result(), with(result(), func(r *checker.Result) { r.States++ }), warns, fails},
+		"one more transition":        {result(), with(result(), func(r *checker.Result) { r.Transitions++ }), warns, fails},
+		"a longer trace":             {result("p"), with(result("p"), func(r *checker.Result) { r.Properties[1].Depth++ }), warns, fails},
+		"undecided":                  {result(), with(result(), func(r *checker.Result) { r.Verdict = checker.Incomplete }), open, open},
+		"fewer states in time":       {result("p"), with(result("p"), func(r *checker.Result) { r.States, r.Limit = 5, &checker.Limit{Kind: checker.LimitTime} }), passes, passes},
+		"one more violation in time": {result("p"), with(result("p", "q"), func(r *checker.Result) { r.Limit = &checker.Limit{Kind: checker.LimitTime} }), fails, fails},
 	} {
-		replaced, err := tableFile.Replaced()
-		if err != nil {
-			t.Fatal(err)
+		var file bytes.Buffer
+		b, err := OfSuite(comparison(c.before))
+		if err != nil || b.Write(&file) != nil {
+			t.Fatal(name, err)
 		}
-		file, err := atomicfile.Create(tableFile.Name)
-		if err != nil {
-			t.Fatal(err)
+		if b, err = Parse(file.Bytes()); err != nil {
+			t.Fatal(name, err)
 		}
-
-		cell := report.BaselineCheck{Name: "a", Verdict: c.verdict, Cell: strings.ToUpper(c.verdict)}
-		b := &report.Baseline{Schema: report.BaselineSchema, Checks: []report.BaselineCheck{cell}}
-		if got, err := baseline.Store(file, b, replaced); got != c.want || err != nil {
-			t.Errorf("got %q and %v, want %q", got, err, c.want)
+		for strict, want := range map[bool]report.Tally{false: c.want, true: c.strict} {
+			now := comparison(c.now)
+			if b.Compare(now, strict); now.Tally() != want {
+				t.Errorf("%s, strict %v: got %+v, want %+v", name, strict, now.Tally(), want)
+			}
 		}
 	}
 }
 
-func TestRunWithoutAResultIsNotStored(t *testing.T) {
-	skipped := &report.Comparison{Checks: []report.Compared{{Name: "a", Skipped: "interrupted"}}}
-	for _, file := range []baseline.File{tableFile, {Name: "b.json"}} {
-		if _, err := file.Of(&report.Matrix{}, skipped); err == nil || !strings.HasPrefix(err.Error(), "b.json was not updated") {
-			t.Errorf("%+v: got %v", file, err)
+func TestEveryChangedCellFails(t *testing.T) {
+	cells := []report.MatrixCell{
+		{Verdict: "safe"}, {Verdict: "safe", Qualifier: report.Qualifier{Mark: report.Untested}},
+		{Verdict: "unsafe", Property: "p"}, {Verdict: "unsafe", Property: "q"},
+	}
+	table := func(c report.MatrixCell) *report.Matrix {
+		return &report.Matrix{Rows: []report.MatrixRow{{Cells: []report.MatrixCell{c}}}}
+	}
+	for i, before := range cells {
+		b, err := OfTable(table(before), comparison(result()))
+		if err != nil {
+			t.Fatal(err)
 		}
+		for j, now := range cells {
+			now.Steps++
+			c := comparison(result())
+			if b.CompareTable(table(now), c); c.Checks[0].Failed() != (i != j) {
+				t.Errorf("%+v to %+v: %v", before, now, c.Checks[0].Differences)
+			}
+		}
+		renamed := comparison(result())
+		renamed.Checks[0].Name = "b"
+		if b.CompareTable(table(before), renamed); renamed.Tally().Differ != 2 {
+			t.Errorf("a new cell and one that is gone: %+v", renamed.Tally())
+		}
+	}
+}
+
+func TestUndecidedRunIsNotStored(t *testing.T) {
+	table := &report.Matrix{Rows: []report.MatrixRow{{Cells: []report.MatrixCell{{Verdict: "safe"}}}}}
+	for name, change := range map[string]func(*report.Compared){
+		"no result":        func(k *report.Compared) { k.Report = nil },
+		"a further search": func(k *report.Compared) { k.Pending = "a search did not finish" },
+		"the search for mistakes": func(k *report.Compared) {
+			k.Report.CaveatList = report.CaveatList{{Unfinished: true}}
+		},
+		"a limit": func(k *report.Compared) { k.Report.Result.Verdict = checker.Incomplete },
+	} {
+		c := comparison(result())
+		c.Checks[0].Wanted.Baseline = true
+		change(&c.Checks[0])
+		if _, err := OfTable(table, c); err == nil {
+			t.Errorf("%s: the table was stored", name)
+		}
+	}
+
+	interrupted := with(result("p"), func(r *checker.Result) { r.Limit = &checker.Limit{Kind: checker.LimitInterrupt} })
+	if _, err := OfSuite(comparison(interrupted)); err == nil {
+		t.Error("an interrupted suite was stored")
 	}
 }

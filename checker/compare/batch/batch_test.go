@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -65,7 +66,7 @@ func render(t *testing.T, c *report.Comparison) string {
 		must(t, write(&b, c))
 	}
 	must(t, out.ComparisonText(&b, c, out.TextOptions{}))
-	baseline, err := report.BaselineOf(c)
+	baseline, err := baseline.OfSuite(c)
 	must(t, err)
 	must(t, baseline.Write(&b))
 	return b.String()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -41,7 +42,7 @@ func TestCutSearchStoresTheWholeBaselineOrNone(t *testing.T) {
 	eachCut(t, func(ctx context.Context) func(int64) {
 		table, checks := runGate(ctx, t, req)
 		return func(cut int64) {
-			partial, err := report.BaselineOfTable(&table.Matrix, checks)
+			partial, err := baseline.OfTable(&table.Matrix, checks)
 			if err != nil {
 				refused++
 			} else if diff := cmp.Diff(whole.Checks, partial.Checks); diff != "" {
@@ -77,7 +78,7 @@ func TestLesserHarmDoesNotHideUndecidedData(t *testing.T) {
 		req := tableOf("failover", lateLoss)
 		req.Expect, req.MaxStates = expect, 10
 		table, checks := runGate(t.Context(), t, req)
-		if _, err := report.BaselineOfTable(&table.Matrix, checks); err == nil || checks.Tally().Open != 1 {
+		if _, err := baseline.OfTable(&table.Matrix, checks); err == nil || checks.Tally().Open != 1 {
 			t.Errorf("--expect %q: got %+v, and the baseline's error %v", expect, checks.Tally(), err)
 		}
 	}
@@ -96,7 +97,7 @@ func TestCutSearchDoesNotCloseAGap(t *testing.T) {
 			if mark := table.Rows[1].Cells[0].Qualifier.Mark; table.Rows[1].Cells[0].Verdict == "safe" && mark != report.Untested {
 				t.Errorf("with search %d cut, the cell has the mark %q", cut, mark)
 			}
-			if partial, err := report.BaselineOfTable(&table.Matrix, checks); err == nil && !cmp.Equal(whole.Checks, partial.Checks) {
+			if partial, err := baseline.OfTable(&table.Matrix, checks); err == nil && !cmp.Equal(whole.Checks, partial.Checks) {
 				t.Errorf("with search %d cut, the baseline is %+v", cut, partial.Checks)
 			}
 		}

@@ -71,5 +71,5 @@ func whyOpen(cell *report.Compared) string {
 func isOpenForAnyResult(cell *report.Compared) bool {
 	reported := *cell
 	reported.Wanted = report.Wanted{AnyResult: true}
-	return report.Judge(&reported, nil).Open()
+	return report.Judge(&reported).Open()
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/report"
 )
 
@@ -113,7 +114,7 @@ func (t *Table) passesAfterUpdate(comparison *report.Comparison) bool {
 	if tally.Differ > 0 || tally.Open > 0 || t.RequireCells() != nil {
 		return false
 	}
-	_, err := report.BaselineOfTable(&t.Matrix, comparison)
+	_, err := baseline.OfTable(&t.Matrix, comparison)
 	return err == nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/report"
 )
 
@@ -18,7 +19,7 @@ func TestWhatEachKindOfGateDependsOn(t *testing.T) {
 		{Request{Expect: "unsafe"}, meaning{gate: true, liveness: true}},
 		{Request{Expect: report.NoDataLoss}, meaning{gate: true, harm: true}},
 		{Request{Baseline: true}, meaning{gate: true, onlyStores: true, harm: true, liveness: true}},
-		{Request{Baseline: true, Stored: &report.Baseline{}}, meaning{gate: true, harm: true, liveness: true}},
+		{Request{Baseline: true, Stored: &baseline.Baseline{}}, meaning{gate: true, harm: true, liveness: true}},
 		{Request{Baseline: true, Expect: report.NoDataLoss}, meaning{gate: true, harm: true, liveness: true}},
 	} {
 		if got := (meaning{c.req.isGate(), c.req.onlyStores(), c.req.gatesHarm(), c.req.gatesLiveness()}); got != c.want {
@@ -97,7 +98,7 @@ func TestTableHasAnOutcomeOnlyIfItIsHeldToSomething(t *testing.T) {
 func TestUpdateDoesNotCureAModelWithoutCells(t *testing.T) {
 	t.Chdir(t.TempDir())
 	req := tableOf("pause", modelFile(t, "pauses", "", "pause"), modelFile(t, "crashes", "", "crash"))
-	req.Baseline, req.Stored = true, &report.Baseline{}
+	req.Baseline, req.Stored = true, &baseline.Baseline{}
 	if table, _ := runTable(t, req); !table.Gate.FailsAfterUpdate {
 		t.Errorf("got %+v", table.Gate)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -88,7 +89,7 @@ func (c *cell) recordGoFindings() {
 	if r == nil || !r.GoModel {
 		return
 	}
-	c.Findings = r.Findings()
+	c.Findings = baseline.Findings(r)
 
 	// As a SAFE would be INCOMPLETE, a lesser violation must not vouch for the other properties.
 	unreached := slices.IndexFunc(r.Result.Covers, func(cover checker.CoverResult) bool { return !cover.Reached })

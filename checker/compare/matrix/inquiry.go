@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
-	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 )
 
@@ -28,7 +27,7 @@ func (t *Table) extent(target *column) verdict.Extent {
 }
 
 // openInquiries prepares the cells of a row, which must point to their results, for [Table.pursue].
-func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.BaselineCheck) {
+func (t *Table) openInquiries(r *row) {
 	demand := verdict.Demand{
 		Extent:      t.extent(r.column),
 		GatesHarm:   t.req.gatesHarm(),
@@ -36,7 +35,6 @@ func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.Basel
 		TimedTable:  t.req.Timed,
 		GivenStates: t.req.MaxStates,
 	}
-	wholeRow := inquiriesOf(r.cells)
 	for _, c := range r.cells {
 		c.inquiry = verdict.Cell{
 			Demand:  demand,
@@ -45,8 +43,6 @@ func (t *Table) openInquiries(r *row, stored map[*report.MatrixCell]report.Basel
 			Result:  c.result,
 			Lock:    verdict.LockOf(r.column.Target),
 			Subsets: inquiriesOf(c.subsets),
-			Row:     wholeRow,
-			Stored:  stored[c.MatrixCell],
 		}
 		if slices.ContainsFunc(c.gaps, gap.isTiming) {
 			c.inquiry.Unmodelled = notModelled(texts(c.gaps))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"testing"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
@@ -14,14 +15,14 @@ func demandOf(table *Table, target *column) verdict.Demand {
 	c := cellOf("all", safeResult())
 	r := rowOf("m", c)
 	r.column = target
-	table.openInquiries(r, nil)
+	table.openInquiries(r)
 	return c.inquiry.Demand
 }
 
 func TestHowMuchATableWantsDecided(t *testing.T) {
 	mine, inGo, library := rowOf("m").column, &column{goModel: &goModel{}}, columnOf(t, "lease")
 	limited := request.Request{Timed: true, Limits: request.Limits{MaxStates: 7}}
-	compared := Request{Baseline: true, Stored: &report.Baseline{}}
+	compared := Request{Baseline: true, Stored: &baseline.Baseline{}}
 	for name, tt := range map[string]struct {
 		req          Request
 		wholeLibrary bool
@@ -66,7 +67,7 @@ func TestPausesOfAnyLengthCloseOnlyTimingGaps(t *testing.T) {
 		c := cellOf("crash", safeResult())
 		c.gaps = tt.gaps
 		table := namedTable(Request{})
-		table.openInquiries(rowIn(tt.target, c), nil)
+		table.openInquiries(rowIn(tt.target, c))
 		searched := false
 		err := verdict.Pursue([]*verdict.Cell{&c.inquiry}, func(searches []verdict.FollowUp) error {
 			for _, search := range searches {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -93,8 +94,8 @@ func TestTryingALongJobLeavesTheCellsAsTheyWere(t *testing.T) {
 func TestWhenATableHasACellForSlowWork(t *testing.T) {
 	t.Chdir(t.TempDir())
 	works := modelFile(t, "works", withLease+withWork, "pause")
-	older := &report.Baseline{}
-	newer := &report.Baseline{Checks: []report.BaselineCheck{{Name: rowOf(works).CheckName(report.SlowWork)}}}
+	older := &baseline.Baseline{}
+	newer := &baseline.Baseline{Checks: []baseline.Check{{Name: rowOf(works).CheckName(report.SlowWork)}}}
 	for name, c := range map[string]struct {
 		protocol    string
 		req         Request
@@ -124,7 +125,7 @@ func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
 	mine := modelFile(t, "mine", withJobs+withReads, "pause")
 	other := modelFile(t, "other", withJobs, "crash")
 	storing := func(given params) Request { return Request{Baseline: true, Request: request.Request{Params: given}} }
-	newer := &report.Baseline{Checks: []report.BaselineCheck{{Name: rowOf(mine).CheckName(report.ReadingWork)}}}
+	newer := &baseline.Baseline{Checks: []baseline.Check{{Name: rowOf(mine).CheckName(report.ReadingWork)}}}
 	const fenced, plain = "--faults all --workload rmw --reads fenced", "--faults all --workload rmw"
 	for name, c := range map[string]struct {
 		protocol string
@@ -139,7 +140,7 @@ func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
 		"a library lock":        {"ttl", storing(nil), ""},
 		"no baseline":           {mine, Request{Expect: "safe"}, ""},
 		"a baseline has it":     {mine, Request{Baseline: true, Stored: newer}, fenced},
-		"a baseline lacks it":   {mine, Request{Baseline: true, Stored: &report.Baseline{}}, ""},
+		"a baseline lacks it":   {mine, Request{Baseline: true, Stored: &baseline.Baseline{}}, ""},
 	} {
 		c.req.Protocols = []string{c.protocol}
 		added, omitted := "", 0

@@ -22,6 +22,7 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
@@ -42,7 +43,7 @@ type Request struct {
 	GoModels  map[string]suite.GoModel // those of the Protocols that are written in Go
 	Expect    string                   // of every cell, as [report.WantedBy] takes it
 	Baseline  bool                     // the cells are stored in a baseline, or compared with one
-	Stored    *report.Baseline         // the one to compare with, or nil; it needs Baseline
+	Stored    *baseline.Baseline       // the one to compare with, or nil; it needs Baseline
 	Full      bool                     // default numbers of nodes, and every guard for every protocol
 	// ReadTimeout limits the time for reading config files.
 	ReadTimeout time.Duration

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -46,14 +47,14 @@ func TestGateWithoutACellOfAUsersModelDoesNotPass(t *testing.T) {
 		if err := plain.RequireCells(); (err == nil) != (c.cure == "") {
 			t.Errorf("%+v: got the error %v", c.request, err)
 		}
-		stored, err := report.BaselineOfTable(&plain.Matrix, checks)
+		stored, err := baseline.OfTable(&plain.Matrix, checks)
 		if err != nil {
 			t.Fatal(err)
 		}
 
 		req.Baseline = true
 		update, checks := run(req)
-		if _, err := report.BaselineOfTable(&update.Matrix, checks); (err == nil) != (c.cure == "") {
+		if _, err := baseline.OfTable(&update.Matrix, checks); (err == nil) != (c.cure == "") {
 			t.Errorf("%+v: an update has the error %v", c.request, err)
 		}
 
@@ -94,7 +95,7 @@ func TestGateKnowsWhetherAnUpdateWouldMakeItPass(t *testing.T) {
 		return table, b.Comparison
 	}
 	old, checks := run(Request{Protocols: []string{"ttl"}, Request: request.Request{Faults: "crash"}, Baseline: true})
-	stored, err := report.BaselineOfTable(&old.Matrix, checks)
+	stored, err := baseline.OfTable(&old.Matrix, checks)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,13 +2,37 @@ package matrix
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict"
 )
 
 // For a baseline, a cell of a user's Murphi model has every property decided. This file reports those
 // beside the violation that the table shows.
+
+// recall tells the inquiry of each cell that has run what the baseline says of its properties.
+func (r *row) recall(stored map[*report.MatrixCell]baseline.Check) {
+	for _, c := range r.cells {
+		if c.result.Report == nil {
+			continue
+		}
+		was := stored[c.MatrixCell]
+		today := c.result.Report.Result.PropertyNames()
+		c.inquiry.Stored = verdict.Stored{WasSafe: was.SearchedVerdict() == words.Safe, Held: was.Watched(today)}
+		if was.Constant == nil { // older baselines list too little
+			continue
+		}
+
+		isMentioned := func(name string) bool {
+			return slices.ContainsFunc(r.cells, func(other *cell) bool { return stored[other.MatrixCell].Mentions(name, today) })
+		}
+		c.inquiry.Stored.Unknown = slices.DeleteFunc(slices.Clone(today), isMentioned)
+	}
+}
 
 // noteUnstoredViolations names the violations that neither the table shows nor its baseline knows.
 func (t *Table) noteUnstoredViolations() {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
@@ -61,22 +62,22 @@ func runGate(ctx context.Context, t *testing.T, req Request) (*Table, *report.Co
 }
 
 // store returns the baseline of a table, as it is read back from a file.
-func store(t *testing.T, req Request) *report.Baseline {
+func store(t *testing.T, req Request) *baseline.Baseline {
 	t.Helper()
 	table, checks := runGate(t.Context(), t, req)
-	baseline, err := report.BaselineOfTable(&table.Matrix, checks)
+	stored, err := baseline.OfTable(&table.Matrix, checks)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var file bytes.Buffer
-	if err := baseline.Write(&file); err != nil {
+	if err := stored.Write(&file); err != nil {
 		t.Fatal(err)
 	}
-	baseline, err = report.ReadBaseline(file.Bytes())
+	stored, err = baseline.Parse(file.Bytes())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return baseline
+	return stored
 }
 
 func tableOf(faults string, protocols ...string) Request {
@@ -222,7 +223,7 @@ func TestOlderBaselineWithAConstantInvariant(t *testing.T) {
 		{"release 0.9.0", "SAFE (vacuous)", "counts", false},
 		{"release 0.9.0, while it could fail", "SAFE", "counts", true},
 	} {
-		req.Stored = &report.Baseline{Checks: []report.BaselineCheck{
+		req.Stored = &baseline.Baseline{Checks: []baseline.Check{
 			{Name: "tiny.murphi --faults none", Verdict: "safe", Cell: c.cell, Holds: "no-stale-write,todo", Reaches: c.reaches},
 		}}
 		if table, _ := runGate(t.Context(), t, req); table.Failed != c.fails {
@@ -319,7 +320,8 @@ func TestGateShowsABrokenPropertyOnlyIfThatIsItsOneFailure(t *testing.T) {
 	} {
 		c := cellOf("all", lostData())
 		r := rowOf("m", c)
-		namedTable(Request{Baseline: true}).openInquiries(r, map[*report.MatrixCell]report.BaselineCheck{c.MatrixCell: {Holds: twoGrants}})
+		namedTable(Request{Baseline: true}).openInquiries(r)
+		r.recall(map[*report.MatrixCell]baseline.Check{c.MatrixCell: {Holds: twoGrants}})
 		err := verdict.Pursue(inquiriesOf(r.cells), func(searches []verdict.FollowUp) error {
 			for _, search := range searches {
 				search.Record(lesserHarm())

@@ -80,7 +80,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return a.specError(p, err)
 	}
 	a.exit = ofVerdict(r.Result.Verdict)
-	judgement := report.Judge(&report.Compared{Report: r, Caveats: r.CaveatList, FailOn: a.failOn}, nil)
+	judgement := report.Judge(&report.Compared{Report: r, Caveats: r.CaveatList, FailOn: a.failOn})
 	defer a.failOnCaveats(judgement.Rejected) // its message comes last
 	if work.statusOnly {
 		return nil

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"lockcheck/checker/compare/baseline"
-	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 
@@ -14,7 +13,7 @@ func (o *compareOptions) baselineFile(ofTable bool) baseline.File {
 }
 
 // readBaseline returns the baseline to compare with, or nil. For an update it sets o.replaced.
-func (a *app) readBaseline(o *compareOptions, ofTable bool) (_ *report.Baseline, err error) {
+func (a *app) readBaseline(o *compareOptions, ofTable bool) (_ *baseline.Baseline, err error) {
 	if o.baseline == "" || o.initial {
 		return nil, nil
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/matrix"
 	"lockcheck/checker/report"
@@ -19,8 +20,8 @@ type compareOptions struct {
 
 	baseline string
 	update   bool
-	replaced *report.Baseline // by the update, or nil
-	initial  bool             // init writes the baseline, and has asked for --force if the file exists
+	replaced *baseline.Baseline // by the update, or nil
+	initial  bool               // init writes the baseline, and has asked for --force if the file exists
 	strict   bool
 	ifExists bool
 	pins     string // what --update-pins does with new places, or ""

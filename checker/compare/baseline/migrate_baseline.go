@@ -1,32 +1,33 @@
-package report
+package baseline
 
 import (
 	"slices"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )
 
 // This file reads the baselines of earlier releases, so that an upgrade alone fails no gate.
 
-// HasSlowWork reports whether the baseline has the row [SlowWork], which older releases left out.
-func (b *Baseline) HasSlowWork() bool { return b.hasRow(SlowWork) }
+// HasSlowWork reports whether the baseline has the row [report.SlowWork], which older releases left out.
+func (b *Baseline) HasSlowWork() bool { return b.hasRow(report.SlowWork) }
 
-// HasReadingWork is the same for [ReadingWork].
-func (b *Baseline) HasReadingWork() bool { return b.hasRow(ReadingWork) }
+// HasReadingWork is the same for [report.ReadingWork].
+func (b *Baseline) HasReadingWork() bool { return b.hasRow(report.ReadingWork) }
 
 func (b *Baseline) hasRow(faults string) bool {
-	return slices.ContainsFunc(b.Checks, func(c BaselineCheck) bool { return c.id().Faults == faults })
+	return slices.ContainsFunc(b.Checks, func(c Check) bool { return c.id().Faults == faults })
 }
 
 // withoutOldMarks removes the marks from a stored outcome that only an older release would give to this cell.
-func (c *MatrixCell) withoutOldMarks(stored outcome, check *Compared) outcome {
-	stored.vacuous = stored.vacuous && c.isVacuous(check)
+func withoutOldMarks(c *report.MatrixCell, stored outcome, check *report.Compared) outcome {
+	stored.vacuous = stored.vacuous && isVacuous(c, check)
 
 	// The mark "partial" also stood for the faults of other columns, and for a Go step that never fires.
-	own := c.ownMark(check)
-	byOtherColumns := c.Faults == "all" && (own == "" || c.Qualifier.Mark == Partial)
+	own := ownMark(c, check)
+	byOtherColumns := c.Faults == "all" && (own == "" || c.Qualifier.Mark == report.Partial)
 	byIdleStep := own == "" && check.Report.IdleSteps != nil
-	if stored.mark == Partial && (byOtherColumns || byIdleStep) {
+	if stored.mark == report.Partial && (byOtherColumns || byIdleStep) {
 		stored.mark = own
 	}
 	return stored
@@ -34,7 +35,7 @@ func (c *MatrixCell) withoutOldMarks(stored outcome, check *Compared) outcome {
 
 // storesLesserHarm reports whether an older release stored the same result, but named the violation
 // that a flag causes where the cell now names the lost data.
-func (r *record) storesLesserHarm(today *Report) bool {
+func (r *record) storesLesserHarm(today *report.Report) bool {
 	violation := today.Violation()
 	if violation == nil || violation.CausedBy == "" {
 		return false
@@ -45,13 +46,13 @@ func (r *record) storesLesserHarm(today *Report) bool {
 
 // hasRealInvariants reports whether each invariant that a stored check upholds is known to have been able to fail.
 // Release 0.9.0 lists no constants. It is the first to record hazards, and marks a constant as vacuous.
-func (c BaselineCheck) hasRealInvariants(stored outcome) bool {
+func (c Check) hasRealInvariants(stored outcome) bool {
 	return c.Constant != nil || c.Reaches != "" && !stored.vacuous
 }
 
 // addUnlistedConstants completes was, the record of c, if c is from a suite of release 0.9.0, which
 // left out the invariants that no rule can violate.
-func (c BaselineCheck) addUnlistedConstants(was, now *record) {
+func (c Check) addUnlistedConstants(was, now *record) {
 	if c.Constant == nil && was.realInvariants {
 		was.add(upholds, now.names(isConstant)...)
 	}

@@ -1,4 +1,4 @@
-package report
+package baseline
 
 import (
 	"cmp"
@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )
 
-// A record is a decoded [BaselineCheck]. The file spells the check of a suite, the cell of a Murphi
+// A record is a decoded [Check]. The file spells the check of a suite, the cell of a Murphi
 // model and that of a Go model differently, but their records are compared alike.
 type record struct {
 	outcome outcome
@@ -22,11 +23,11 @@ type record struct {
 
 // An outcome is what a table shows of a check. In a suite it is only the verdict.
 type outcome struct {
-	verdict  string // of its searches; see [BaselineCheck.SearchedVerdict]
-	harm     string // the violated property of an UNSAFE
-	mark     Mark   // of a SAFE
+	verdict  string      // of its searches; see [Check.SearchedVerdict]
+	harm     string      // the violated property of an UNSAFE
+	mark     report.Mark // of a SAFE
 	vacuous  bool
-	jobUnder string // see [BaselineCheck.JobUnder]
+	jobUnder string // see [Check.JobUnder]
 }
 
 // A fact is one thing that a check has found.
@@ -75,7 +76,7 @@ func (r *record) names(kind factKind) (names []string) {
 }
 
 // decode returns the record of a stored check. known are today's properties; see [splitNames].
-func (c BaselineCheck) decode(known []string) *record {
+func (c Check) decode(known []string) *record {
 	r := &record{outcome: parseOutcome(c.Verdict, strings.TrimSuffix(c.Cell, jobClause(c.JobUnder)))}
 	if c.Gaps != "" {
 		r.outcome.verdict = words.Safe
@@ -130,7 +131,7 @@ func splitNames(list string, known []string) (names []string) {
 
 const vacuousMark = "vacuous"
 
-// text returns the outcome as [BaselineCheck.Cell] has it, such as "SAFE (partial, vacuous)". verdict is
+// text returns the outcome as [Check.Cell] has it, such as "SAFE (partial, vacuous)". verdict is
 // the one that the table shows.
 func (o outcome) text(verdict string) string {
 	detail := o.harm + string(o.mark)
@@ -173,7 +174,7 @@ func parseOutcome(verdict, cell string) outcome {
 	if o.verdict == words.Unsafe {
 		o.harm = detail
 	} else {
-		o.mark = Mark(detail)
+		o.mark = report.Mark(detail)
 	}
 	return o
 }

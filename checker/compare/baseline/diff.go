@@ -1,10 +1,11 @@
-package report
+package baseline
 
 import (
 	"slices"
 	"strconv"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 )
@@ -113,9 +114,9 @@ func firstFacts(facts []fact) string {
 }
 
 // differences returns the errors of a suite's check, which has searched for the checked properties.
-func (d recordDiff) differences(checked []string) (all []Difference) {
+func (d recordDiff) differences(checked []string) (all []report.Difference) {
 	add := func(name, want, got string) {
-		all = append(all, Difference{Severity: Error, From: "baseline", Kind: "property", Name: name, Want: want, Got: got})
+		all = append(all, report.Difference{Severity: report.Error, From: "baseline", Kind: "property", Name: name, Want: want, Got: got})
 	}
 	for _, f := range d.lost {
 		switch {

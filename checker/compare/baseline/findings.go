@@ -1,10 +1,11 @@
-package report
+package baseline
 
 import (
 	"slices"
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 )
 
 // The text of a cell names one violation or one mark, and so hides the next. For example, a fenced
@@ -12,7 +13,7 @@ import (
 // Go model, a baseline also stores all that the cell's search has found.
 
 // Findings lists what the search of a Go model has decided, one clause on each line.
-func (r *Report) Findings() string {
+func Findings(r *report.Report) string {
 	var lines []string
 	for _, property := range r.Result.Properties {
 		switch property.Decision {
@@ -42,12 +43,6 @@ func (r *Report) Findings() string {
 	return strings.Join(slices.Compact(lines), "\n")
 }
 
-// UpholdsSomething reports whether some property holds, whatever the verdict. The search has then
-// seen every state.
-func (r *Report) UpholdsSomething() bool {
-	return slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Decision == checker.Holds })
-}
-
 // factWords surround the name of a fact. They belong to the file format of a baseline.
 var factWords = [...]struct{ before, after string }{
 	leavesIdle:    {"leaves '", "' untested"},
@@ -62,7 +57,7 @@ var factWords = [...]struct{ before, after string }{
 
 func (f fact) String() string { return factWords[f.kind].before + f.name + factWords[f.kind].after }
 
-// parseFindings reverses [Report.Findings].
+// parseFindings reverses [Findings].
 func parseFindings(text string) (facts []fact) {
 	for _, line := range splitLines(text) {
 		for kind, around := range factWords {

@@ -1,4 +1,4 @@
-package report
+package baseline
 
 import (
 	"regexp"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 )
 
 // A baseline stores the properties that hold in a check. Its gate fails if one of them is later
@@ -13,7 +14,7 @@ import (
 
 // Watched returns those of today's properties that held when the check was stored, or that have no name
 // and may have held at another position.
-func (c BaselineCheck) Watched(today []string) (watched []string) {
+func (c Check) Watched(today []string) (watched []string) {
 	stored := c.decode(today)
 	for _, property := range today {
 		if stored.has(upholds, property) || stored.mayHaveMoved(property, today) {
@@ -24,7 +25,7 @@ func (c BaselineCheck) Watched(today []string) (watched []string) {
 }
 
 // Mentions reports whether the check has stored anything about one of today's properties.
-func (c BaselineCheck) Mentions(property string, today []string) bool {
+func (c Check) Mentions(property string, today []string) bool {
 	stored := c.decode(today)
 	return stored.outcome.harm == property || stored.has(upholds, property) || stored.mayHaveMoved(property, today)
 }
@@ -56,13 +57,13 @@ func (r *record) mayHaveMoved(property string, today []string) bool {
 }
 
 // isUsersMurphi reports whether lockcheck has searched the model for constant invariants.
-func (r *Report) isUsersMurphi() bool { return !r.Library && !r.GoModel }
+func isUsersMurphi(r *report.Report) bool { return !r.Library && !r.GoModel }
 
 // recordProperties sets Holds to those of the holding properties that could have failed.
-func (c *BaselineCheck) recordProperties(check *Compared, holding []string) {
+func (c *Check) recordProperties(check *report.Compared, holding []string) {
 	var constant []string
-	if check.Report.isUsersMurphi() {
-		constant = check.constantInvariants()
+	if isUsersMurphi(check.Report) {
+		constant = check.ConstantInvariants()
 		c.Constant = new(strings.Join(constant, ","))
 	}
 
@@ -87,10 +88,12 @@ func (r *record) leavesUndecided(res *checker.Result) bool {
 	})
 }
 
-// propertyNames returns the properties of a result, the most severe first.
-func propertyNames(res *checker.Result) (names []string) {
-	for _, property := range res.Properties {
-		names = append(names, property.Name)
+// cannotConfirm says why a check could not have violated an invariant that held when it was stored, or returns "".
+func cannotConfirm(c *report.Compared, stored *record) string {
+	for _, invariant := range c.ConstantInvariants() {
+		if stored.has(upholds, invariant) && c.Wanted.IsEssential(invariant) {
+			return "no rule can violate " + invariant
+		}
 	}
-	return names
+	return ""
 }

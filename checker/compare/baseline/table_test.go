@@ -1,4 +1,4 @@
-package report_test
+package baseline
 
 import (
 	"slices"
@@ -56,17 +56,17 @@ func (f form) run(facts string) (*report.Matrix, *report.Comparison) {
 	}
 	if f == goCell {
 		check.Report.GoModel = true
-		cell.Findings = check.Report.Findings()
+		cell.Findings = Findings(check.Report)
 	}
 	return &report.Matrix{Rows: []report.MatrixRow{{Protocol: "m", Cells: []report.MatrixCell{cell}}}}, checks
 }
 
-func (f form) store(t *testing.T, facts string) *report.Baseline {
+func (f form) store(t *testing.T, facts string) *Baseline {
 	t.Helper()
 	table, checks := f.run(facts)
-	b, err := report.BaselineOf(checks)
+	b, err := OfSuite(checks)
 	if table != nil {
-		b, err = report.BaselineOfTable(table, checks)
+		b, err = OfTable(table, checks)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -75,7 +75,7 @@ func (f form) store(t *testing.T, facts string) *report.Baseline {
 }
 
 // gate returns why a run does not pass a baseline, or "".
-func gate(b *report.Baseline, table *report.Matrix, checks *report.Comparison) string {
+func gate(b *Baseline, table *report.Matrix, checks *report.Comparison) string {
 	if table == nil {
 		b.Compare(checks, false)
 	} else {
@@ -156,7 +156,7 @@ func TestChangedCellBlamesTheNewViolation(t *testing.T) {
 }
 
 func TestCellsOfOlderReleases(t *testing.T) {
-	type cell = report.BaselineCheck
+	type cell = Check
 	allFaults := func(c *report.MatrixCell, _ *report.Report) { c.Faults = "all" }
 	idleStep := func(_ *report.MatrixCell, r *report.Report) { r.IdleSteps = []string{"step"} }
 	causedByFlag := func(c *report.MatrixCell, r *report.Report) {
@@ -197,7 +197,7 @@ func TestCellsOfOlderReleases(t *testing.T) {
 			c.change(&table.Rows[0].Cells[0], checks.Checks[0].Report)
 		}
 		c.stored.Name = checks.Checks[0].Name
-		if got := gate(&report.Baseline{Checks: []cell{c.stored}}, table, checks); (got == "") != c.passes {
+		if got := gate(&Baseline{Checks: []cell{c.stored}}, table, checks); (got == "") != c.passes {
 			t.Errorf("%s: got %q", name, got)
 		}
 	}
@@ -210,12 +210,12 @@ func TestSlowWorkIsComparedOnlyIfTheBaselineHasThatRow(t *testing.T) {
 		checks.Checks[0].Name = table.Rows[0].CheckName(report.SlowWork)
 		return table, checks
 	}
-	withRow, err := report.BaselineOfTable(run("+a"))
+	withRow, err := OfTable(run("+a"))
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	for b, want := range map[*report.Baseline]string{withRow: "was SAFE, now UNSAFE (a)", {}: ""} {
+	for b, want := range map[*Baseline]string{withRow: "was SAFE, now UNSAFE (a)", {}: ""} {
 		table, checks := run("-a")
 		if got := gate(b, table, checks); got != want {
 			t.Errorf("%+v: got %q", b, got)
@@ -232,9 +232,9 @@ func TestCellsAreFoundFromAnotherFolder(t *testing.T) {
 		{"a/m", "b/m a/m", " a/m"},
 		{"a/m", "a/other", ""},
 	} {
-		b := &report.Baseline{}
+		b := &Baseline{}
 		for name := range strings.FieldsSeq(c.stored) {
-			b.Checks = append(b.Checks, report.BaselineCheck{Name: name + " --faults pause,crash"})
+			b.Checks = append(b.Checks, Check{Name: name + " --faults pause,crash"})
 		}
 		table := &report.Matrix{}
 		for name := range strings.FieldsSeq(c.today) {
@@ -256,7 +256,7 @@ func TestUpdateListsWhatItAccepts(t *testing.T) {
 	renamed := murphiCell.store(t, "-x")
 	renamed.Checks[0].Name = "other"
 	for _, c := range []struct {
-		was, now *report.Baseline
+		was, now *Baseline
 		want     string
 	}{
 		{murphiCell.store(t, "+a"), murphiCell.store(t, "+a; +b"), ""},
@@ -295,7 +295,7 @@ func TestFindingsListCoverageOnlyOfACompleteSearch(t *testing.T) {
 		r := checkWith(facts).Report
 		r.IdleSteps = []string{"step"}
 		r.Result.Covers = []checker.CoverResult{{Name: "there", Reached: true}, {Name: "nowhere"}}
-		if got := r.Findings(); got != want {
+		if got := Findings(r); got != want {
 			t.Errorf("%s: got %q", facts, got)
 		}
 	}

@@ -1,4 +1,4 @@
-package report
+package baseline
 
 import (
 	"testing"
@@ -16,8 +16,8 @@ func TestSuiteThatOutgrowsItsLimitDoesNotPass(t *testing.T) {
 		},
 	}
 	for holds, unfinished := range map[string]bool{"balance-is-right": true, "": false} {
-		stored := Stored{Check: BaselineCheck{Counts: countsOf(limited), Holds: holds}}
-		var j Judgement
+		stored := reference{Check: Check{Counts: countsOf(limited), Holds: holds}}
+		var j judgement
 		stored.compareCounts(limited, &j)
 		if j.Unfinished != unfinished {
 			t.Errorf("with %q stored as holding: %+v", holds, j)
