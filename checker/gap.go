@@ -10,6 +10,8 @@ type Gap struct {
 	InSuite string `json:",omitempty"`
 	// Bound is the time under which the job must stay, for a [GapJobTime]. It may be empty.
 	Bound string `json:",omitempty"`
+	// Caveat is the ID of a caveat that states the same, or is empty.
+	Caveat string `json:",omitempty"`
 }
 
 // String returns the gap as one line.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -27,6 +28,8 @@ type Caveat struct {
 	Unfinished bool `json:"-"`
 	// About identifies the caveats that can keep a gate from passing, or that a table states elsewhere.
 	About Topic `json:"-"`
+	// ID is unique among a result's caveats, if this one can also be a gap. Otherwise it is empty.
+	ID string `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
 	Step string `json:"step,omitempty"` // the rule's name
@@ -75,6 +78,13 @@ func (c Caveat) String() string {
 		return string(c.Kind) + ": " + c.Brief
 	}
 	return string(c.Kind) + ": " + c.Text
+}
+
+// Mistake returns the first sentence of a warning, and any others that precede its Fix.
+func (c Caveat) Mistake() (first, more string) {
+	problem := strings.TrimSuffix(cmp.Or(c.Brief, c.Text), " "+c.Fix)
+	first, more, _ = strings.Cut(problem, ". ")
+	return first, more
 }
 
 // RunTimeError is the Step of the warning that a step failed in a check behind some figures.

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -47,20 +46,12 @@ func (l CaveatList) Beside(res *checker.Result) CaveatList {
 	}
 	rest := CaveatList{}
 	for _, c := range l {
-		problem := strings.TrimSuffix(cmp.Or(c.Brief, c.Text), " "+c.Fix)
-		first, more, _ := strings.Cut(problem, ". ")
-		states := func(gap checker.Gap) bool {
-			return gap.Kind == checker.GapModel && strings.EqualFold(gap.Why, strings.TrimSuffix(first, "."))
-		}
-		flag, _, _ := strings.Cut(c.Text, " ")
-		namesFlag := func(gap checker.Gap) bool {
-			return gap.Kind == checker.GapUnused && strings.HasPrefix(gap.Why, flag+" ")
-		}
-		switch {
-		case c.Kind == CaveatIgnored && slices.ContainsFunc(res.Gaps, namesFlag):
-		case !slices.ContainsFunc(res.Gaps, states):
+		isGap := c.ID != "" && slices.ContainsFunc(res.Gaps, func(gap checker.Gap) bool { return gap.Caveat == c.ID })
+		if !isGap {
 			rest = append(rest, c)
-		case more != "":
+			continue
+		}
+		if _, more := c.Mistake(); c.IsWarning() && more != "" { // the gap has only the first sentence
 			rest = append(rest, Caveat{Kind: c.Kind, Text: more})
 		}
 	}

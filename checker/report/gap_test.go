@@ -45,17 +45,17 @@ func TestSuiteNamesTheLineToAdd(t *testing.T) {
 
 func TestAFlawIsSaidOnce(t *testing.T) {
 	caveats := report.CaveatList{
-		{Text: "Rule A is late. Edit it.", Fix: "Edit it."},
-		{Text: "Rule B is early. That hides a race. Edit it.", Fix: "Edit it."},
+		{ID: "a", Text: "Rule A is late. Edit it.", Fix: "Edit it."},
+		{ID: "b", Text: "Rule B is early. That hides a race. Edit it.", Fix: "Edit it."},
 	}
-	for why, want := range map[string][]string{
-		"rule A is late":  {caveats[1].Text},
-		"rule B is early": {caveats[0].Text, "That hides a race."},
+	for id, want := range map[string][]string{
+		"a": {caveats[1].Text},
+		"b": {caveats[0].Text, "That hides a race."},
 	} {
-		gap := checker.Gap{Kind: checker.GapModel, Why: why, Fix: "edit it"}
+		gap := checker.Gap{Kind: checker.GapModel, Caveat: id, Why: "other words", Fix: "edit it"}
 		open := report.WithGaps(&checker.Result{Verdict: checker.Safe}, gap)
 		if got := caveats.Beside(open).Texts(); !slices.Equal(got, want) {
-			t.Errorf("beside %q: got %q, want %q", why, got, want)
+			t.Errorf("beside %q: got %q, want %q", id, got, want)
 		}
 		unsafe := report.WithGaps(&checker.Result{Verdict: checker.Unsafe}, gap) // its first line has no gap
 		if got := caveats.Beside(unsafe); len(got) != len(caveats) {
@@ -82,10 +82,10 @@ func TestCellHasGapsOnlyIfTheyMakeItIncomplete(t *testing.T) {
 
 func TestUnusedFlagIsSaidOnce(t *testing.T) {
 	caveats := report.CaveatList{
-		{Kind: report.CaveatIgnored, Text: "--reads fenced has no effect."},
+		{Kind: report.CaveatIgnored, ID: "--reads", Text: "--reads fenced has no effect. It may matter."},
 		{Kind: report.CaveatIgnored, Text: "--ttl 5s has no effect."},
 	}
-	open := report.WithGaps(outcome("++"), checker.Gap{Kind: checker.GapUnused, Why: "--reads fenced is not used"})
+	open := report.WithGaps(outcome("++"), checker.Gap{Kind: checker.GapUnused, Caveat: "--reads"}, checker.Gap{Kind: checker.GapJobTime})
 	if got := caveats.Beside(open).Texts(); !slices.Equal(got, []string{caveats[1].Text}) {
 		t.Errorf("got %q", got)
 	}

@@ -223,10 +223,14 @@ func (c check) ignoredSettings() (all report.CaveatList) {
 		}
 		caveat := subject.NoEffect("--"+setting.Flag+" "+phrase.Quote(setting.Value), where)
 		caveat.About = about
+		caveat.ID = settingID(setting.Flag)
 		all = append(all, caveat)
 	}
 	return all
 }
+
+// settingID returns the ID of the caveat that a flag has no effect.
+func settingID(flag string) string { return "--" + flag }
 
 // clamped returns a caveat for each duration that the product does not use as given.
 func (c check) clamped() (all report.CaveatList) {

@@ -95,6 +95,14 @@ func gapOfWarning(kind checker.GapKind, warning report.Caveat) checker.Gap {
 	return checker.Gap{Kind: kind, Why: clause(problem), Fix: clause(warning.Fix)}
 }
 
+// gapOfFlaw returns the gap that takes the place of a warning, apart from its further sentences.
+func gapOfFlaw(warning report.Caveat) checker.Gap {
+	gap := gapOfWarning(checker.GapModel, warning)
+	gap.Why, _, _ = strings.Cut(gap.Why, ". ")
+	gap.Caveat = warning.ID
+	return gap
+}
+
 // gapOfVacuity is [check.vacuousGap] for the reasons that need no result.
 func (c check) gapOfVacuity(why string) []checker.Gap {
 	gap := checker.Gap{Kind: checker.GapVacuous, Why: why}

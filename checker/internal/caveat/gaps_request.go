@@ -174,7 +174,7 @@ func UnusedFlags(config *subject.Config) (flags []string) {
 func (c check) unusedGaps() (gaps []checker.Gap) {
 	for _, u := range c.unusedFlags() {
 		value := phrase.Shell(c.Request.Params[u.flag])
-		gap := checker.Gap{Kind: checker.GapUnused, Why: "--" + u.flag + " " + value + " is not used, because "}
+		gap := checker.Gap{Kind: checker.GapUnused, Caveat: settingID(u.flag), Why: "--" + u.flag + " " + value + " is not used, because "}
 		if u.needs == "faults" {
 			gap.Why += "the check has no " + strings.ReplaceAll(u.value, "-", " ")
 			gap.Fix = "use --" + u.value + " " + value + " in its place"

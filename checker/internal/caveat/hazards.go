@@ -65,5 +65,7 @@ func (c check) missedOwnHazards(res *checker.Result) []*syntax.Rule {
 func (c check) unreachable(hazard *syntax.Rule) report.Caveat {
 	problem := fmt.Sprintf("no fault led to the hazard %q (%s).", hazard.Title, c.line(hazard.Start))
 	const fix = "Check the rules that should lead to it, or remove the cover if your lock prevents it."
-	return aboutRule(report.CaveatUntested, hazard, problem, fix)
+	warning := aboutRule(report.CaveatUntested, hazard, problem, fix)
+	warning.ID = "hazard " + hazard.Title
+	return warning
 }

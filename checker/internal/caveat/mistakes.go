@@ -3,7 +3,6 @@ package caveat
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/caveat/pitfall"
@@ -25,7 +24,7 @@ func ModelGap(ctx context.Context, config *subject.Config, safe *checker.Result)
 		return gap
 	}
 	if hazards := c.unreachableHazards(safe); hazards != nil && c.choseItsHazards() {
-		return []checker.Gap{gapOfWarning(checker.GapModel, hazards[0])}
+		return []checker.Gap{gapOfFlaw(hazards[0])}
 	}
 	return nil
 }
@@ -59,9 +58,7 @@ func (c check) mistakeGap(mistakes pitfall.Findings) []checker.Gap {
 		hidesRuns := warning.Kind == report.CaveatUntested || warning.Kind == report.CaveatVacuous
 		hasOwnGap := warning.About == report.AboutNoWrite || warning.Unfinished
 		if hidesRuns && !hasOwnGap {
-			gap := gapOfWarning(checker.GapModel, warning)
-			gap.Why, _, _ = strings.Cut(gap.Why, ". ") // the warning has the rest
-			return []checker.Gap{gap}
+			return []checker.Gap{gapOfFlaw(warning)}
 		}
 	}
 	return nil
@@ -97,5 +94,5 @@ func (c check) choseItsHazards() bool {
 func GapOfHazard(config *subject.Config, title string) checker.Gap {
 	c := check{config}
 	i := slices.IndexFunc(c.Model.Properties, func(r *syntax.Rule) bool { return r.Title == title })
-	return gapOfWarning(checker.GapModel, c.unreachable(c.Model.Properties[i]))
+	return gapOfFlaw(c.unreachable(c.Model.Properties[i]))
 }

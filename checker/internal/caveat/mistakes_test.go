@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/caveat/pitfall"
+	"lockcheck/checker/report"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -106,4 +107,27 @@ func TestOnlyAUsersLockCanHaveAGapInItsModel(t *testing.T) {
 	if plain := f.mayHaveModelGap(); !ofUser || ofLibrary || plain {
 		t.Errorf("a user's lock: %t, the library's: %t, plain Murphi: %t", ofUser, ofLibrary, plain)
 	}
+}
+
+func TestGapNamesTheWarningThatItReplaces(t *testing.T) {
+	f := newFake(t, nil, "")
+	apply := f.Model.Rules[2]
+	twice := pitfall.Findings{CheckedWrites: []pitfall.CheckedWrite{{Check: apply}, {Check: apply, Delivery: apply}}}
+	warnings := f.warnings(twice, true)
+
+	open := report.WithGaps(f.res, f.mistakeGap(twice)...)
+	if got := warnings.Beside(open); len(got) != 1 || got[0] != warnings[1] {
+		t.Errorf("beside %v: got %q", open.Gaps, got.Texts())
+	}
+}
+
+func TestUnusedFlagIsNotAlsoIgnored(t *testing.T) {
+	ignored := func(f fake) string {
+		open := report.WithGaps(f.res, RequestGaps(f.Config)...)
+		return kindsSaying("--max-pause", f.ignored().Beside(open))
+	}
+	table[string]{gapTraits, "library timed pauses resumes faults=crash max-pause=5s", ignored, map[string]string{
+		"":       "",
+		"shared": "ignored",
+	}}.run(t)
 }
