@@ -29,8 +29,8 @@ func ExplanationOf(e *report.Explanation) Explanation {
 	return x
 }
 
-// faultTable returns the heading and a row for each fault of an explanation: its flag, what
-// happens, its effect and, if there is a repair, its effect with that.
+// faultTable returns the heading and a row for each fault of an explanation: its label in a comparison,
+// its effect and, if there is a repair, its effect with that.
 func faultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
 	for _, fault := range byGroup(e.Faults) {
@@ -45,7 +45,7 @@ func faultTable(r *report.Report) (rows [][]string) {
 		rows = append(rows, readingRow(r))
 	}
 
-	heading := []string{"fault", "what happens", "now"}
+	heading := []string{FaultsHeading, "now"}
 	if e.Fix != nil {
 		heading = append(heading, "with fix")
 	}
@@ -54,10 +54,10 @@ func faultTable(r *report.Report) (rows [][]string) {
 
 // faultRows returns the one or two rows of a [faultTable] for a fault's effect on the present lock.
 func faultRows(r *report.Report, now report.FaultEffect) [][]string {
-	what := faultOf(r, now.Kind).What
+	label := rowLabel(now.Kind)
 	fix := r.Exposure.Fix
 	if fix == nil {
-		return [][]string{{now.Kind, what, effectCell(now)}}
+		return [][]string{{label, effectCell(now)}}
 	}
 
 	// If the lock already has the harm that the fix leaves, list both under "now". Otherwise
@@ -66,21 +66,21 @@ func faultRows(r *report.Report, now report.FaultEffect) [][]string {
 	hasBothHarms := withFix.Property != now.Property && violates(now, withFix.Property)
 	if hasBothHarms {
 		return [][]string{
-			{now.Kind, what, effectCell(now) + ",", effectCell(withFix)},
-			{"", "", effectCell(withFix), ""},
+			{label, effectCell(now) + ",", effectCell(withFix)},
+			{"", effectCell(withFix), ""},
 		}
 	}
-	return [][]string{{now.Kind, what, effectCell(now), effectCell(withFix)}}
+	return [][]string{{label, effectCell(now), effectCell(withFix)}}
 }
 
 // readingRow returns the row of a [faultTable] for a job that reads before it writes.
 func readingRow(r *report.Report) []string {
 	e := r.Exposure
-	what := "the job reads, under the check's own faults"
+	label := rowLabel(report.ReadingWork)
 	if e.Reading.Fault != "" {
-		what = "the job reads, under " + faultOf(r, e.Reading.Fault).Short
+		label += ", with " + e.Reading.Fault
 	}
-	row := []string{"reads first", what, effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
+	row := []string{label, effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
 	if e.Fix == nil {
 		return row
 	}
@@ -157,7 +157,7 @@ func byGroup(effects []report.FaultEffect) []report.FaultEffect {
 }
 
 // effectCell returns the text of a cell in a [faultTable]: the length from which the fault
-// does harm if that is known, or else its outcome.
+// does harm if that is known, or else its outcome, in the words of [Cell].
 func effectCell(e report.FaultEffect) string {
 	if e.From != "" {
 		return "from " + e.From
@@ -169,11 +169,11 @@ func effectCell(e report.FaultEffect) string {
 	case report.Minor:
 		return words.HarmLabel(e.Property)
 	case report.Harmless, report.Immune:
-		return "safe"
+		return "SAFE"
 	case report.NotModelled:
 		return "untested"
 	case report.NotDecided:
-		return "unknown"
+		return "INCOMPLETE"
 	}
 	return ""
 }

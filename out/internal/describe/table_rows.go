@@ -90,17 +90,21 @@ func Noted(text, numbers string) string {
 
 // Label says what happens in a row and what --faults calls it, before the number of any note: "nothing fails
 // (none)". It is shorter than [GridRow.Meaning], because a table of five locks leaves it only 26 columns.
-func (r GridRow) Label() string { return Noted(r.label(), r.Note) }
+func (r GridRow) Label() string { return Noted(rowLabel(r.Heading), r.Note) }
 
-func (r GridRow) label() string {
-	switch r.Heading {
+// FaultsHeading stands above the labels of the rows.
+const FaultsHeading = "what happens (--faults)"
+
+// rowLabel is [GridRow.Label] without a note. An explanation names its rows in the same way.
+func rowLabel(heading string) string {
+	switch heading {
 	case report.SlowWork:
 		return "job over lease (--work)"
 	case report.ReadingWork:
 		return "job reads (--workload rmw)"
 	}
 
-	kind, _, _ := strings.Cut(r.Heading, "=")
+	kind, _, _ := strings.Cut(heading, "=")
 	label := words.FaultOf("", kind).Label
 	switch kind {
 	case "none":
@@ -109,9 +113,9 @@ func (r GridRow) label() string {
 		label = "faults together"
 	}
 
-	severalFaults := strings.Contains(r.Heading, ",")
+	severalFaults := strings.Contains(heading, ",")
 	if label == "" || severalFaults {
-		return r.Heading
+		return heading
 	}
-	return label + " (" + r.Heading + ")"
+	return label + " (" + heading + ")"
 }

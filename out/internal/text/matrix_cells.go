@@ -14,9 +14,6 @@ import (
 
 // This file lays out the cells of a matrix.
 
-// corner heads the labels of the rows.
-const corner = "what happens (--faults)"
-
 // maxLabel is the room for the label of a row, without the number of its note.
 const maxLabel = 26
 
@@ -82,7 +79,7 @@ func (t *matrixPrinter) columnDetails(grid describe.Grid, indent int, widths []i
 func (t *matrixPrinter) selection() {
 	const gap, lastHeading = 2, "violated property"
 	grid := t.table.Grid
-	label, property := len(corner)+gap, len("no-stale-write")
+	label, property := len(describe.FaultsHeading)+gap, len("no-stale-write")
 	var widths []int
 	for i := range grid.Columns {
 		widths = append(widths, headingWidth(grid, i)+gap)
@@ -96,7 +93,7 @@ func (t *matrixPrinter) selection() {
 		}
 	}
 	for from, to := 0, 0; from < len(widths); from = to {
-		header := prose.Pad(corner, label)
+		header := prose.Pad(describe.FaultsHeading, label)
 		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]+property <= term.Width); to++ {
 			header += prose.Pad(grid.Columns[to], widths[to])
 		}
@@ -144,7 +141,7 @@ func (t *matrixPrinter) groups() {
 		widths, lastGap = tight, 1
 	}
 	for from, to := 0, 0; from < len(widths); from = to {
-		header := prose.Pad(corner, label)
+		header := prose.Pad(describe.FaultsHeading, label)
 		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]-lastGap <= term.Width); to++ {
 			header += prose.Pad(grid.Columns[to], widths[to])
 		}
