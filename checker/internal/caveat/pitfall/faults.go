@@ -45,15 +45,12 @@ func (g *graph) interruptions(r *syntax.Rule, matches func(*syntax.Rule) bool) i
 		wanted := func(fault *syntax.Rule) bool { return matches(fault) && tried[fault] < maxTried }
 
 		for _, at := range g.sites[r] {
-			if !g.can(at, wanted) { // cheaper than following every move
-				continue
-			}
-			for e, during := range g.moves(at) {
+			for e := range g.landmarksAt(at) {
 				if !wanted(e.rule) {
 					continue
 				}
 				tried[e.rule]++
-				if !yield(interruption{fault: e.rule, before: at, during: during}) {
+				if !yield(interruption{fault: e.rule, before: at, during: g.after(at, e)}) {
 					return
 				}
 			}
@@ -81,7 +78,7 @@ func (g *graph) blocksTemporarily(hit interruption) bool {
 	}
 	for e, after := range g.moves(hit.during) {
 		// A rule that was enabled before this fault ends another one.
-		endsFault := g.recovers(e.rule) && !g.can(hit.before, isRule(e.rule))
+		endsFault := g.recovers(e.rule) && !g.canTake(hit.before, e.rule)
 		if endsFault && !restartsTimer(e.rule, hit.before.rule) && g.enabled(after) {
 			return true
 		}

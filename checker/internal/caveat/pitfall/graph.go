@@ -2,6 +2,7 @@ package pitfall
 
 import (
 	"context"
+	"fmt"
 	"iter"
 	"math/rand/v2"
 	"slices"
@@ -24,7 +25,10 @@ type graph struct {
 	probe      func() *interpreter.Probe // evaluates parts of rules
 	states     *visited.Index
 	starts     int      // the first states are the start states
-	edges      [][]edge // by state; nil until it is expanded
+	edges      [][]edge // by state, in the order of their rules; nil until it is expanded
+	// landmarks are those of a state's edges that are faults or deliveries. A test that looks for one from
+	// every rule must not go through all the others each time.
+	landmarks [][]edge
 
 	visited   []int32 // the sample, the states that need no fault first
 	faultFree int     // how many of them need none
@@ -47,9 +51,10 @@ type edge struct {
 
 // step is an instance of a rule.
 type step struct {
-	id   uint32
-	rule *syntax.Rule
-	args []int64
+	id    uint32
+	rule  *syntax.Rule
+	args  []int64
+	party string // equal for steps that name the same parties
 }
 
 // A site is a state, and a step whose party is being followed through it. A party is whom the
@@ -121,14 +126,20 @@ func (g *graph) visit(pending, afterFault *frontier, size int) (added int) {
 		g.visited = append(g.visited, state)
 		added += 1 + len(edges)
 
+		options := map[string]uint64{} // by party
 		for _, e := range edges {
+			if _, known := options[e.party]; !known {
+				options[e.party] = hashOfOptions(edges, e.step)
+			}
+			situation := options[e.party]*hashFactor + uint64(e.rule.Index+1)
+
 			g.sites[e.rule] = append(g.sites[e.rule], site{state, e.step})
 			needsFault := isFault(e.rule) || pending == afterFault
 			if needsFault {
-				afterFault.push(situation(edges, e), e.to)
+				afterFault.push(situation, e.to)
 			} else {
 				g.ordinary[e.rule] = true
-				pending.push(situation(edges, e), e.to)
+				pending.push(situation, e.to)
 			}
 		}
 	}
@@ -153,13 +164,14 @@ func (g *graph) addRandomRuns() {
 	}
 }
 
-// situation hashes the rule of an edge with the others that its party could take instead. That
-// stands for the party's place in its program, by which a [frontier] finds rare steps.
-func situation(edges []edge, e edge) uint64 {
-	hash := uint64(e.rule.Index + 1)
+const hashFactor = 1_000_003
+
+// hashOfOptions hashes the rules that the party of a step could take among some edges. With the step's own
+// rule, that is its situation: the party's place in its program, by which a [frontier] finds rare steps.
+func hashOfOptions(edges []edge, s *step) (hash uint64) {
 	for _, other := range edges {
-		if !isFault(other.rule) && sameParty(other.step, e.step) {
-			hash = hash*1_000_003 + uint64(other.rule.Index+1)
+		if !isFault(other.rule) && sameParty(other.step, s) {
+			hash = hash*hashFactor + uint64(other.rule.Index+1)
 		}
 	}
 	return hash
@@ -201,6 +213,7 @@ func (g *graph) add(state []uint64) int32 {
 	n := g.states.Add(state)
 	if n == len(g.edges) {
 		g.edges = append(g.edges, nil)
+		g.landmarks = append(g.landmarks, nil)
 	}
 	return int32(n)
 }
@@ -227,6 +240,9 @@ func (g *graph) edgesFrom(state int32) []edge {
 			to:     g.add(out.States[i*words:][:words]),
 			rename: g.renaming(out.Perms[i*permSize:][:permSize]),
 		}
+		if rule := edges[i].rule; isFault(rule) || g.delivers(rule) {
+			g.landmarks[state] = append(g.landmarks[state], edges[i])
+		}
 	}
 	g.edges[state] = edges
 	return edges
@@ -247,7 +263,10 @@ func (g *graph) step(id uint32) *step {
 	s := g.steps[id]
 	if s == nil {
 		instance := g.program.Instance(id)
-		s = &step{id, g.model.Rules[instance.Rule], instance.Args}
+		s = &step{id: id, rule: g.model.Rules[instance.Rule], args: instance.Args}
+		for i, param := range s.rule.Params {
+			s.party += fmt.Sprintf("%p=%d ", param.Type, s.args[i])
+		}
 		g.steps[id] = s
 	}
 	return s
@@ -274,9 +293,44 @@ func (g *graph) can(at site, matches func(*syntax.Rule) bool) bool {
 	return slices.ContainsFunc(g.edgesFrom(at.state), func(e edge) bool { return matches(e.rule) && sameParty(e.step, at.step) })
 }
 
+// canTake reports whether a site's party has a step of a rule.
+func (g *graph) canTake(at site, r *syntax.Rule) bool {
+	return slices.ContainsFunc(ofRule(g.edgesFrom(at.state), r), func(e edge) bool { return sameParty(e.step, at.step) })
+}
+
 // enabled reports whether a site's own step can fire in its state.
 func (g *graph) enabled(at site) bool {
-	return slices.ContainsFunc(g.edgesFrom(at.state), func(e edge) bool { return e.step == at.step })
+	return slices.ContainsFunc(ofRule(g.edgesFrom(at.state), at.rule), func(e edge) bool { return e.step == at.step })
+}
+
+// ofRule returns those of a state's edges that belong to a rule.
+func ofRule(edges []edge, r *syntax.Rule) []edge {
+	byRule := func(e edge, index int) int { return e.rule.Index - index }
+	from, _ := slices.BinarySearchFunc(edges, r.Index, byRule)
+	to, _ := slices.BinarySearchFunc(edges, r.Index+1, byRule)
+	return edges[from:to]
+}
+
+// landmarksAt returns the faults and deliveries of a site's party.
+func (g *graph) landmarksAt(at site) iter.Seq[edge] {
+	return func(yield func(edge) bool) {
+		g.edgesFrom(at.state)
+		for _, e := range g.landmarks[at.state] {
+			if sameParty(e.step, at.step) && !yield(e) {
+				return
+			}
+		}
+	}
+}
+
+// deliveryAt returns the first delivery that a site's party can take, or nil.
+func (g *graph) deliveryAt(at site) *syntax.Rule {
+	for e := range g.landmarksAt(at) {
+		if !isFault(e.rule) {
+			return e.rule
+		}
+	}
+	return nil
 }
 
 // reachable yields start, and then the nearest sites that its party reaches by the steps that

@@ -61,13 +61,13 @@ func (g *graph) mayWaitFor(r, pause *syntax.Rule) bool {
 // enables reports whether a fault enables a rule for its own party somewhere in the sample.
 func (g *graph) enables(fault, r *syntax.Rule) bool {
 	for _, at := range g.sites[fault] {
-		for _, e := range g.edges[at.state] {
+		for _, e := range ofRule(g.edges[at.state], fault) {
 			if e.step != at.step {
 				continue
 			}
 			// This comes first, so that no state beyond the sample is expanded.
-			follows := slices.ContainsFunc(g.edges[e.to], func(next edge) bool { return next.rule == r })
-			if follows && !g.can(at, isRule(r)) && g.can(g.after(at, e), isRule(r)) {
+			follows := len(ofRule(g.edges[e.to], r)) > 0
+			if follows && !g.canTake(at, r) && g.canTake(g.after(at, e), r) {
 				return true
 			}
 		}

@@ -141,9 +141,9 @@ func (p *pausing) wouldBlock(at site) bool {
 // wouldDisable reports whether a pause disables a site's step. If the model allows no pause there,
 // which may be the very mistake, the interpreter forces one.
 func (g *graph) wouldDisable(pause *syntax.Rule, at site) bool {
-	for e, during := range g.moves(at) {
+	for e := range g.landmarksAt(at) {
 		if e.rule == pause {
-			return !g.enabled(during)
+			return !g.enabled(g.after(at, e))
 		}
 	}
 
@@ -285,7 +285,7 @@ func (p *pausing) firstSteps() map[*syntax.Rule]bool {
 // canPause reports whether a pause can strike the party at a position. If none can, an earlier one
 // may not have ended.
 func (p *pausing) canPause(at position) bool {
-	return slices.ContainsFunc(p.edges[at.state], func(e edge) bool {
+	return slices.ContainsFunc(p.landmarks[at.state], func(e edge) bool {
 		return slices.Contains(p.pauses, e.rule) && p.concerns(e.step, at.party)
 	})
 }

@@ -274,7 +274,7 @@ func TestPartialGraph(t *testing.T) {
 	}
 }
 
-func load(t *testing.T, list string, edits ...string) *vm.Program {
+func load(t testing.TB, list string, edits ...string) *vm.Program {
 	t.Helper()
 	text := lock
 	for i := 0; i < len(edits); i += 2 {

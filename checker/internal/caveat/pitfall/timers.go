@@ -160,7 +160,7 @@ func (g *graph) unconditional(expiries []expiry) (all []Unconditional) {
 // timerRuns reports whether a timer's rule is enabled for a site's party. In an untimed check, a
 // lease also counts as running while its expiry only waits for a pause.
 func (g *graph) timerRuns(timer *syntax.Rule, at site, expiries []expiry) bool {
-	if g.can(at, isRule(timer)) {
+	if g.canTake(at, timer) {
 		return true
 	}
 	return slices.ContainsFunc(expiries, func(x expiry) bool { return x.rule == timer && g.waitingForPause(x, at) != nil })

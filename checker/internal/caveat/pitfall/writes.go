@@ -239,17 +239,15 @@ func (g *graph) sentBy(r *syntax.Rule) *syntax.Rule {
 		return nil
 	}
 	for _, at := range few(g.sites[r]) {
-		if g.can(at, g.delivers) { // an earlier step has sent it
+		if g.deliveryAt(at) != nil { // an earlier step has sent it
 			continue
 		}
-		for _, e := range g.edges[at.state] {
+		for _, e := range ofRule(g.edges[at.state], r) {
 			if e.step != at.step {
 				continue
 			}
-			for next := range g.moves(g.after(at, e)) {
-				if g.delivers(next.rule) {
-					return next.rule
-				}
+			if delivery := g.deliveryAt(g.after(at, e)); delivery != nil {
+				return delivery
 			}
 		}
 	}
