@@ -176,3 +176,13 @@ func TestSafePartHasTheConditionsOfItsFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestSafePartOfAUsersModelHasItsOwnConditions(t *testing.T) {
+	const condition = "the disk keeps its data"
+	p := plantest.Plan(edited(timed, "const\n", `--! assumes "`+condition+`"`+"\nconst\n"), "faults=none")
+	r := &report.Report{}
+	caveat.AddConditionsOfSafePart(&p.Config, r, "crash")
+	if conditionsAbout(r, condition) == nil {
+		t.Errorf("got %v", r.Conditions())
+	}
+}
