@@ -41,3 +41,22 @@ func TestThresholdRecommendsNoLeaseForTheDefaultJob(t *testing.T) {
 		}
 	}
 }
+
+func TestLimitThatEndsOnlyTheAdviceLeavesThresholdDecided(t *testing.T) {
+	const lock = "row-lease --fencing true --ttl 30s "
+	for flags, want := range map[string]struct{ met, missed bool }{
+		"--faults pause=1,delay=1 --pause 9s --max-states 1000": {met: true},
+		"--faults reap=1 --pause 9s":           {missed: true},
+		"--faults pause=1,delay=1 --pause 9s --max-states 10":   {},
+		"--faults pause=1,delay=1 --max-states 10":              {}, // the figures are the answer
+	} {
+		found, err := advice.Tolerances(t.Context(), parseCommand(t, lock+flags, verify.Timed()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		isOpen := !want.met && !want.missed
+		if (found.Limit == nil) != want.missed || found.Met != want.met || found.Missed != want.missed || found.IsIncomplete() != isOpen {
+			t.Errorf("%s: met %t, missed %t, with the limit %v", flags, found.Met, found.Missed, found.Limit)
+		}
+	}
+}

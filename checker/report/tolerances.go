@@ -21,8 +21,9 @@ type Tolerances struct {
 	// Violated is the most severe property that an Unsafe lock violates, or empty if that is undecided.
 	Violated string
 
-	// Missed says that a check of the user's requirements, such as a pause, is UNSAFE. They need no headroom for that.
-	Missed bool
+	// Missed says that a check of the user's requirements, such as a pause, is UNSAFE, and Met that it is
+	// SAFE. They need no headroom for that. If either is set, a Limit has only ended the advice.
+	Missed, Met bool
 
 	Limits []FaultLimit // for the faults that have a size, such as a pause
 	Leases []Lease      // for a requested pause, delay or work time
@@ -60,6 +61,9 @@ type Tolerances struct {
 
 	Limit *checker.Limit // the first limit on resources that left something undecided, or nil
 }
+
+// IsIncomplete reports whether the user's question is open: their requirements or, without any, the figures.
+func (t *Tolerances) IsIncomplete() bool { return t.Limit != nil && !t.Missed && !t.Met }
 
 // UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on. They are
 // those whose harm is worth a search.

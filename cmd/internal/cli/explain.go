@@ -74,8 +74,5 @@ func (a *app) runExplain(cmd *cobra.Command, o *explainOptions, name string) err
 		s.Report.Command = o.Command(name) + s.Report.Command
 	}
 	a.exit = ofVerdict(e.Report.Result.Verdict)
-	if a.exit == ExitOK && !e.Complete() {
-		a.exit = ExitIncomplete
-	}
 	return deliverAs(a, &o.document, file, explainFormats, e, o.full)
 }

@@ -96,7 +96,7 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 		}
 		if t.Missed {
 			a.exit = ExitUnsafe
-		} else if t.Limit != nil {
+		} else if t.IsIncomplete() {
 			a.exit = ExitIncomplete
 		}
 		defer a.failOnCaveats(t.Request.CaveatList)

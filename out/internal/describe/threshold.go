@@ -51,6 +51,10 @@ func newThreshold(clause string, limit *checker.Limit, model report.Model) *Thre
 func ThresholdOf(all *report.Tolerances) *Threshold {
 	t, unsafeDrift := splitDrift(all)
 	a := newThreshold(tolerancesClause(t), t.Limit, t.Request.Model)
+	if t.Limit != nil && !t.IsIncomplete() {
+		a = newThreshold(tolerancesClause(t), nil, t.Request.Model)
+		a.Warnings = []string{"The advice is incomplete: " + report.LimitText(t.Limit) + "."}
+	}
 	a.Warnings = slices.Concat(a.Warnings, headlineWarnings(t.Request), nonEmpty(tolerancesExcept(t)))
 
 	lock := Part{Sentences: nonEmpty(lockText(t.Request), defaultJobOfFigures(t.Request))}

@@ -32,6 +32,12 @@ func Tolerances(ctx context.Context, p *plan.Plan) (*report.Tolerances, error) {
 	ctx, cancel := plan.WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 
+	// The verdict comes first, so that the figures cannot use up its time.
+	verdictOfCheck, undecided, err := checkRequirements(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+
 	// Progress reports show the figures that are known so far.
 	survey := limits.NewSurvey(ctx, p)
 	survey.OnFigure = func(partial *report.Tolerances) { p.SetKnown(partial.Known()) }
@@ -44,25 +50,23 @@ func Tolerances(ctx context.Context, p *plan.Plan) (*report.Tolerances, error) {
 	if err := availability.AddFigures(ctx, p, tolerances); err != nil {
 		return nil, err
 	}
-	undecided, err := holdToRequirements(ctx, p, tolerances)
-	if err != nil {
-		return nil, err
-	}
+	tolerances.Missed = verdictOfCheck == checker.Unsafe
 	if err := Add(ctx, p, survey, tolerances); err != nil {
 		return nil, err
 	}
-	tolerances.Limit = cmp.Or(tolerances.Limit, undecided)
-	if !tolerances.Unsafe {
-		tolerances.Limit = cmp.Or(tolerances.Limit, LimitOfFigures(ctx, p))
+	if undecided == nil && !tolerances.Unsafe {
+		undecided = LimitOfFigures(ctx, p)
 	}
+	tolerances.Met = verdictOfCheck == checker.Safe && undecided == nil
+	tolerances.Limit = cmp.Or(undecided, tolerances.Limit)
 	return tolerances, nil
 }
 
-// holdToRequirements runs the check of whatever the user requires, so that threshold agrees with the command
-// check. It sets t.Missed, and returns why that check is INCOMPLETE, or nil.
-func holdToRequirements(ctx context.Context, p *plan.Plan, t *report.Tolerances) (*checker.Limit, error) {
+// checkRequirements runs the check of whatever the user requires, so that threshold agrees with the command
+// check. It returns the verdict, and why that is INCOMPLETE. Without a requirement, it gives no reason.
+func checkRequirements(ctx context.Context, p *plan.Plan) (checker.Verdict, *checker.Limit, error) {
 	if !IsAsked(p) {
-		return nil, nil
+		return checker.Incomplete, nil, nil
 	}
 	req := p.Current()
 	switch {
@@ -80,17 +84,16 @@ func holdToRequirements(ctx context.Context, p *plan.Plan, t *report.Tolerances)
 		r, err = verdict.Search(ctx, check)
 	}
 	if errors.As(err, new(*request.RequestError)) { // the model cannot answer it, but the figures are still of use
-		return report.Undecided(phrase.OneLine(err.Error())), nil
+		return checker.Incomplete, report.Undecided(phrase.OneLine(err.Error())), nil
 	}
 	if err != nil {
-		return nil, err
+		return checker.Incomplete, nil, err
 	}
 
-	t.Missed = r.Result.Verdict == checker.Unsafe
 	if r.Result.Verdict != checker.Incomplete {
-		return nil, nil
+		return r.Result.Verdict, nil, nil
 	}
-	return cmp.Or(r.Result.Limit, report.Undecided("the check of your requirements did not finish")), nil
+	return checker.Incomplete, cmp.Or(r.Result.Limit, report.Undecided("the check of your requirements did not finish")), nil
 }
 
 // LimitOfFigures says why the safe figures of an analysis prove nothing about the user's lock, or returns nil.
