@@ -157,6 +157,8 @@ type RuleCount struct {
 	Off            bool
 	Enabled, Taken int64
 	Optional       bool `json:",omitempty"` // see [model.RuleInfo]
+	// Waited says that, in a timed search, its condition was true before its delay had passed.
+	Waited bool `json:",omitempty"`
 }
 
 // Walks are what random walks have met.

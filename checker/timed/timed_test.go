@@ -3,7 +3,6 @@ package timed
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -212,8 +211,8 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// TestRunsHaveLimits: the limits hold while a run is looked for, too. What then
-// cannot be shown is not called violated, and the claim ends before it.
+// TestRunsHaveLimits: a limit that has ended the search does not take its violation. Only what
+// cannot be shown at all is not called violated, and the claim ends before it.
 func TestRunsHaveLimits(t *testing.T) {
 	q := question{"ttl", "pause=1", map[string]string{"guard": "none", "max-pause": "40s"}}
 	p := q.load(t, vm.On)
@@ -232,17 +231,19 @@ func TestRunsHaveLimits(t *testing.T) {
 	if depth < 0 {
 		t.Fatal("no violation to show")
 	}
-	g.opt.Memory = s.memory() + 1000
-	if _, err := s.trace(row, p.Settings.Delay); !errors.Is(err, errEnded) {
-		t.Errorf("without memory: %v", err)
-	}
-	g.opt.Memory = 0
+
 	cancel()
 	traces, err := s.traces(p.Settings.Delay)
-	if err != nil || len(traces) != 0 || s.broken[row] >= 0 {
+	if err != nil || traces[row] == nil || s.broken[row] != depth {
 		t.Errorf("without time: %v, %v, broken at %d", traces, err, s.broken[row])
 	}
-	if l := s.result.Limit; l == nil || l.Kind != checker.LimitInterrupt || l.Depth >= depth {
+
+	g.opt.Memory = 1000
+	traces, err = s.traces(p.Settings.Delay)
+	if err != nil || len(traces) != 0 || s.broken[row] >= 0 {
+		t.Errorf("without any memory: %v, %v, broken at %d", traces, err, s.broken[row])
+	}
+	if l := s.result.Limit; l == nil || l.Kind != checker.LimitMemory || l.Depth >= depth {
 		t.Errorf("the limit is %v, the violation at %d", l, depth)
 	}
 }
@@ -297,5 +298,44 @@ func TestLookahead(t *testing.T) {
 	if answer(ahead) != answer(plain) || ahead.States != plain.States || ahead.Zones >= plain.Zones {
 		t.Errorf("got %d states, %d zones: %s\nwant %d states, under %d zones: %s",
 			ahead.States, ahead.Zones, answer(ahead), plain.States, plain.Zones, answer(plain))
+	}
+}
+
+func TestRuleThatIsNeverDueHasWaited(t *testing.T) {
+	p := loadText(t, `var open: boolean; startstate begin open := true; end;
+		rule "Close"  --! delay [1s, 1s]
+			open ==> begin open := false; end;
+		rule "Late"  --! delay [2s, inf)
+			open ==> begin end;
+		rule "Never"  --! delay [2s, inf)
+			open & !open ==> begin end;`)
+	r, err := NewGraph(p, engine.Options{Tree: p.Tree}).Check(t.Context(), p.Settings.Delay)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if late, never := r.Rules[1], r.Rules[2]; late.Taken > 0 || !late.Waited || never.Waited {
+		t.Errorf("got %+v", r.Rules)
+	}
+}
+
+func TestViolationOutlastsTheLimitThatEndsItsSearch(t *testing.T) {
+	p := loadText(t, `var n: 0..1000000; startstate begin n := 0; end;
+		rule "Count"  --! delay [1s, 1s]
+			n < 1000000 ==> begin n := n + 1; end;
+		invariant "early" n != 3;
+		invariant "late" n < 1000000;`)
+	for kind, memory := range map[string]int64{checker.LimitMemory: 200_000, checker.LimitInterrupt: 0} {
+		ctx, cancel := context.WithCancel(t.Context())
+		opt := engine.Options{Tree: p.Tree, Memory: memory}
+		opt.Progress = func(now checker.Progress) {
+			if now.Violated != "" && memory == 0 {
+				cancel()
+			}
+		}
+		r, err := NewGraph(p, opt).Check(ctx, p.Settings.Delay)
+		cancel()
+		if err != nil || !r.Violates("early") || r.Limit == nil || r.Limit.Kind != kind {
+			t.Errorf("%s: got %+v, %v", kind, r, err)
+		}
 	}
 }
