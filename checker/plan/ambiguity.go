@@ -48,8 +48,8 @@ func (p *Plan) TimeoutWarning(timeout time.Duration) string {
 	if timeout == 0 {
 		return ""
 	}
-	flag, _ := p.Target.Option("timeout")
-	if flag == "" || p.Given(flag) {
+	flag := caveat.LeaseCalledTimeout(&p.Config)
+	if flag == "" {
 		return ""
 	}
 

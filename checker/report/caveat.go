@@ -90,6 +90,9 @@ func (c Caveat) Mistake() (first, more string) {
 // RunTimeError is the Step of the warning that a step failed in a check behind some figures.
 const RunTimeError = "no-run-time-error"
 
+// AmbiguousTimeout is [checker.Gap.Caveat] for the gap that takes the place of a [Report.Ambiguity].
+const AmbiguousTimeout = "--timeout"
+
 // NoWrite is [Report.Vacuous] for a lock that is safe only because it gets no work done.
 const NoWrite = "storage never accepts a write"
 

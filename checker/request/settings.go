@@ -211,6 +211,7 @@ var Settings = []*Setting{
 	{Scope: Result, field: func(r *Request) any { return &r.Trusts }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.ImpliedFaults }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.SharedFlags }},
+	{Scope: Resolved, field: func(r *Request) any { return &r.TypedTimeout }},
 	{Scope: Result, field: func(r *Request) any { return &r.NoTakeoverTime }},
 	{Scope: Result, field: func(r *Request) any { return &r.Quick }},
 	{Scope: Result, field: func(r *Request) any { return &r.Selected }},

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
 	"lockcheck/checker/describe"
+	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -107,7 +108,7 @@ func checkRequirements(ctx context.Context, p *plan.Plan) (*report.Report, error
 		return nil, err
 	}
 	if p.Request.Trusts != request.TrustRequest {
-		r.Result = report.WithGaps(r.Result, slices.Concat(p.Request.Gaps, gaps)...)
+		r.Result = report.WithGaps(r.Result, slices.Concat(p.Request.Gaps, gaps, caveat.TimeoutGap(&p.Config))...)
 	}
 	return r, nil
 }

@@ -26,7 +26,8 @@ func TestCacheKeepsWhatADefaultHides(t *testing.T) {
 			{queue + "}", "unsafe", "--clients 3"},
 			{lease + ", work: 0s}", "safe", ""},
 			{lease + "}", "incomplete", "under 5s; add `durations: {job-time: TIME}`"},
-			{lease + ", job-time: 1s, max-delay: 1m}", "safe", ""}, // the value is in a file
+			{lease + ", job-time: 1s, max-delay: 1s}", "safe", ""}, // that is the default
+			{lease + ", job-time: 1s, max-delay: 1m}", "incomplete", "use `delay: 1m` in its place"},
 		} {
 			k := run(t, load(t, c.check), Options{Cache: OpenCache(dir, "build")}).Checks[0]
 			passes := !k.Failed() && !k.Open()

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/model/murphi"
 )
 
 // planBytes is roughly the memory of a compiled library model.
@@ -131,13 +132,31 @@ func (b *Batch) plan(j *job) (*plan.Plan, error) {
 		}
 		req = *j.resolved
 	}
-	if isInSuite := c.At.Line > 0; isInSuite { // its defaults may give every check a setting that only some use
-		req.SharedFlags = slices.Sorted(maps.Keys(req.Params))
+	if isInSuite := c.At.Line > 0; isInSuite {
+		req.SharedFlags = sharedFlags(c, t, req.Params)
 	}
 	if b.opt.Baseline && t.AsksForProof(&req) { // a baseline stores each property that holds
 		req.GatesLiveness = true
 	}
 	return verdict.PlanOn(&b.planner.Planner, t, req)
+}
+
+// sharedFlags returns the flags that the check of a suite need not use: all but its own durations. It may
+// also repeat a default, as the suites of "lockcheck init" do.
+func sharedFlags(c *suite.Check, t *plan.Target, params map[string]string) []string {
+	shared := maps.Clone(params)
+	for _, d := range murphi.Durations(t.Peek()) {
+		if !slices.Contains(c.OwnDurations, d.Flag) {
+			continue
+		}
+		value, _ := d.Parse(params[d.Flag])
+		standard, _ := d.Parse(t.Default(d))
+		isDefault := params[d.Flag] == t.Default(d) || value != nil && standard != nil && value.Cmp(standard) == 0
+		if !isDefault {
+			delete(shared, d.Flag)
+		}
+	}
+	return slices.Sorted(maps.Keys(shared))
 }
 
 // ModelFiles returns the paths of the user's models, their includes and config files.

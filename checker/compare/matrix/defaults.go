@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
@@ -69,6 +70,9 @@ func (t *Table) sharedFlags(target *column) (flags []string) {
 		if hasEveryKind || slices.ContainsFunc(kinds, isListed) {
 			flags = append(flags, target.FlagOf(role))
 		}
+	}
+	if hasEveryKind || listsFault(t.req.Faults, "delay") {
+		flags = append(flags, subject.WriteTimeoutFlag)
 	}
 	hasReadingRow := t.req.Baseline && target.Entry == nil
 	if hasReadingRow {

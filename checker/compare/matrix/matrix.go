@@ -20,7 +20,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/suite"
@@ -45,8 +44,6 @@ type Request struct {
 	Baseline  bool                     // the cells are stored in a baseline, or compared with one
 	Stored    *baseline.Baseline       // the one to compare with, or nil; it needs Baseline
 	Full      bool                     // default numbers of nodes, and every guard for every protocol
-	// ReadTimeout limits the time for reading config files.
-	ReadTimeout time.Duration
 
 	// Each cell has these settings, as far as they apply to its protocol. For Faults
 	// see parseFaults; Outage and MaxFailover are for [Requirements].
@@ -310,7 +307,7 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 		}
 	}
 	r.AddsFeatures = p.ImpliedFeatures()
-	r.Ambiguity = p.Ambiguity(t.req.ReadTimeout)
+	r.Ambiguity = p.Ambiguity(t.req.TypedTimeout)
 	r.describeJob(p)
 	return t.gaps(target, p), nil
 }

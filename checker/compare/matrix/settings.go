@@ -213,7 +213,7 @@ func (t *Table) resolveOptions() error {
 			Params:      target.params,
 			ConfigFiles: t.req.ConfigFiles,
 			MaxFailover: t.req.MaxFailover,
-			Limits:      request.Limits{Timeout: t.req.ReadTimeout},
+			Limits:      request.Limits{Timeout: t.req.TypedTimeout},
 		})
 		if err != nil {
 			return fmt.Errorf("%s: %w", target.Name, err)

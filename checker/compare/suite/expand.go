@@ -25,6 +25,7 @@ func (l *loader) check(r *reader, n *yaml.Node, defaults *entry) {
 	e.twice()
 	c := e.over(defaults)
 	c.At = r.at(n)
+	c.OwnDurations = e.ownDurations()
 	inMatrix := slices.ContainsFunc(e.matrix, func(a axis) bool { return a.isProtocol() })
 	if len(l.errs) == before && c.Protocol.Text == "" && !inMatrix {
 		r.beyond(n, "check %s names no protocol, and the defaults name none", quoted(e.name.Text))
@@ -33,6 +34,24 @@ func (l *loader) check(r *reader, n *yaml.Node, defaults *entry) {
 		return
 	}
 	l.expand(r, n, e, c)
+}
+
+// ownDurations returns [Check.OwnDurations].
+func (e *entry) ownDurations() (flags []string) {
+	settings := slices.Clone(e.settings)
+	for _, a := range e.matrix {
+		mayChangeFaults := a.Section == "" && a.Name != "timing"
+		if mayChangeFaults {
+			return nil
+		}
+		settings = append(settings, a.Setting)
+	}
+	for _, s := range settings {
+		if s.Section == "durations" {
+			flags = append(flags, s.Name)
+		}
+	}
+	return flags
 }
 
 // twice refuses a matrix for what the check itself chooses.

@@ -37,6 +37,9 @@ type Check struct {
 	Request  request.Request
 	// Settings says where each part of Request stands. Tables have none.
 	Settings []Setting
+	// OwnDurations are those that its entry sets for it alone, so it has to use them. Others, from the
+	// defaults or for a matrix of faults or locks, may be meant for other checks.
+	OwnDurations []string
 
 	// Only tables set these.
 	Cell report.CellID

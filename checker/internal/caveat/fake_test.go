@@ -196,6 +196,9 @@ func (f fake) alter(t *testing.T, word string) {
 	case "idle":
 		i := slices.IndexFunc(f.res.Rules, func(count checker.RuleCount) bool { return count.Name == name })
 		f.res.Rules[i].Taken = 0
+	case "waits":
+		i := slices.IndexFunc(f.res.Rules, func(count checker.RuleCount) bool { return count.Name == name })
+		f.res.Rules[i].Waited = true
 	case "misses":
 		f.res.Covers = slices.DeleteFunc(f.res.Covers, func(cover checker.CoverResult) bool { return cover.Name == name })
 		f.res.Covers = append(f.res.Covers, checker.CoverResult{Name: name})

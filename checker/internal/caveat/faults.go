@@ -57,7 +57,7 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	}
 
 	// A check that lists one of these faults cannot meet an expectation.
-	r.IdleFaults = slices.DeleteFunc(slices.Clone(untested), c.waits)
+	r.IdleFaults = slices.DeleteFunc(slices.Clone(untested), func(kind string) bool { return c.waits(kind, r.Result) })
 	return untested
 }
 
@@ -87,15 +87,18 @@ func (c check) qualifyImmunity(r *report.Report) {
 	}
 }
 
-// waits reports whether a fault takes effect only after a delay. If it never does, the durations
-// have made it harmless, as with a clock jump that is too small to end a lease.
-func (c check) waits(kind string) bool {
+// waits reports whether a fault that never occurred had its condition true, but not for as long as its
+// delay. The durations have then made it harmless, as with a clock jump that is too small to end a lease.
+func (c check) waits(kind string, res *checker.Result) bool {
 	if kind == subject.ClockJump && c.ImpossibleJump {
 		return false
 	}
-	return c.Request.Timed && slices.ContainsFunc(c.Model.Rules, func(r *syntax.Rule) bool {
-		return subject.IsFault(r, kind) && r.Ann.Delay != nil && c.Settings.Delay(r).Earliest.Sign() > 0
-	})
+	for i, count := range res.Rules {
+		if count.Waited && subject.IsFault(c.Model.Rules[i], kind) {
+			return true
+		}
+	}
+	return false
 }
 
 // neverFired returns the caveat for enabled kinds of fault that did not occur, or nil for none.

@@ -23,8 +23,7 @@ var faultTraits = traits{
 	"exempt-if":  exempts(specs.Exemption{Reason: "it cannot", Assumes: "it is recent"}),
 	"immune":     sets(func(f fake) { f.Immune = []string{"loss"} }),
 	"small-jump": sets(func(f fake) { f.HarmlessJump = true }),
-	"late-jump":  replaces("fault clock-jump", "fault clock-jump delay [TTL, inf)"),
-	"soon-jump":  replaces("fault clock-jump", "fault clock-jump delay [0, inf)"),
+	"no-jump":    sets(func(f fake) { f.ImpossibleJump = true }),
 	"hazard":     adds(`cover "danger" held;  --! hazard`),
 	"hazard-2":   adds(`cover "risk" held;  --! hazard`),
 	"hazard-off": adds(`cover "danger" held;  --! hazard when GUARD = fencing`),
@@ -84,11 +83,12 @@ func TestImmunityStatesItsConditionOnce(t *testing.T) {
 
 func TestFaultThatTheDurationsRuleOutIsNotIdle(t *testing.T) {
 	idle := func(f fake) string { return joined(f.applied(t).IdleFaults) }
-	table[string]{faultTraits, "library faults=clock-jump idle:Jump", idle, map[string]string{
-		"timed":           "clock-jump",
-		"timed soon-jump": "clock-jump",
-		"timed late-jump": "",
-		"late-jump":       "clock-jump",
+	table[string]{faultTraits, "library timed faults=clock-jump,crash idle:Jump", idle, map[string]string{
+		"":                               "clock-jump",
+		"waits:Jump":                     "",
+		"waits:Expire":                   "clock-jump",
+		"waits:Jump no-jump":             "clock-jump",
+		"idle:Crash waits:Crash no-jump": "clock-jump",
 	}}.run(t)
 }
 

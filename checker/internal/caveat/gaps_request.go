@@ -141,6 +141,7 @@ func (c check) flagsToUse() []flagToUse {
 		{c.FlagOf("max-pause"), "faults", "pause"},
 		{c.FlagOf("max-delay"), "faults", "delay"},
 		{c.FlagOf("max-jump"), "faults", subject.ClockJump},
+		{subject.WriteTimeoutFlag, "faults", "delay"},
 		{c.FlagOf("reads"), c.FlagOf("workload"), "rmw"},
 	}
 }
@@ -159,6 +160,9 @@ func (c check) unusedFlags() []flagToUse {
 		if !isTyped || isUsedElsewhere || statesSecond || c.Entry.Exempt(u.value, c.Settings.Params) {
 			return true
 		}
+		if u.flag == subject.WriteTimeoutFlag { // its rule is in use, but no write takes any time
+			return !c.writesNeverTimeOut()
+		}
 		return relevance.Uses(c.Config, u.flag) || !relevance.UsesWith(c.Config, u.flag, u.needs, u.value)
 	})
 }
@@ -175,16 +179,49 @@ func (c check) unusedGaps() (gaps []checker.Gap) {
 	for _, u := range c.unusedFlags() {
 		value := phrase.Shell(c.Request.Params[u.flag])
 		gap := checker.Gap{Kind: checker.GapUnused, Caveat: settingID(u.flag), Why: "--" + u.flag + " " + value + " is not used, because "}
-		if u.needs == "faults" {
+		switch {
+		case u.flag == subject.WriteTimeoutFlag:
+			gap.Why += "no write is ever late"
+			gap.Fix = "add --delay with the longest that a write can be held up"
+			gap.InSuite = "add `delay` with the longest that a write can be held up"
+		case u.needs == "faults":
 			gap.Why += "the check has no " + strings.ReplaceAll(u.value, "-", " ")
 			gap.Fix = "use --" + u.value + " " + value + " in its place"
-		} else {
+			gap.InSuite = "use `" + u.value + ": " + value + "` in its place"
+		default:
 			gap.Why += "the job has no read"
 			gap.Fix = "add --" + u.needs + " " + u.value
 		}
 		gaps = append(gaps, c.askingForJobTime(gap, c.Request.Timed || u.needs == "faults"))
 	}
-	return gaps
+	return append(gaps, TimeoutGap(c.Config)...)
+}
+
+// TimeoutGap returns the gap of a timed check whose --timeout may be meant as the lease, or nil.
+func TimeoutGap(c *subject.Config) []checker.Gap {
+	flag := LeaseCalledTimeout(c)
+	if flag == "" || c.Request.TypedTimeout == 0 || !c.Request.Timed {
+		return nil
+	}
+	gap := checker.Gap{
+		Kind:   checker.GapUnused,
+		Caveat: report.AmbiguousTimeout,
+		Why:    "--timeout limits the search, and is not the lease",
+		Fix:    "give that with --" + flag,
+	}
+	return []checker.Gap{check{c}.askingForJobTime(gap, !c.Implied)}
+}
+
+// LeaseCalledTimeout returns the flag for a lease that the product calls "timeout", unless the request gives
+// that lease. Otherwise it returns "".
+func LeaseCalledTimeout(c *subject.Config) string {
+	for _, option := range c.Entry.Options() {
+		isLease := option.Flag == c.FlagOf("lease")
+		if isLease && slices.Contains(option.Names(), "timeout") && !c.Given(option.Flag) {
+			return strings.ReplaceAll(option.Name, "_", "-")
+		}
+	}
+	return ""
 }
 
 // AssumesJobTime reports whether a check depends on a time for the job that nobody chose: the library's

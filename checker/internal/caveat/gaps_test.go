@@ -30,6 +30,8 @@ var gapTraits = traits{
 	"careful":     adds("const CAREFUL: true;  --! param careful \"checks first\"\nrule \"Hurry\" held & !CAREFUL ==> begin held := false; end;"),
 	"reads":       adds("type reads_t: enum { plain, fenced };\nconst READS: plain;  --! param reads \"what a read checks\"\nrule \"Read\" held & WORKLOAD = rmw ==> begin held := READS = plain; end;"),
 	"no-pauses":   sets(func(f fake) { f.Entry.NotApplicable = map[string]specs.Exemption{"pause": {Reason: "it cannot"}} }),
+	"timeout":     writeTraits["timeout"],
+	"no-delay":    replaces("fault delay", "fault loss"),
 	"weakens":     restricts(specs.Restriction{Params: map[string]string{"careful": "true"}, Faults: []string{"pause"}}),
 	"weakens-all": restricts(specs.Restriction{Params: map[string]string{"careful": "true"}}),
 	"unguarded":   restricts(specs.Restriction{Params: map[string]string{"guard": "none"}}),
@@ -185,5 +187,15 @@ func TestOnlySomeRequestsNeedAPlanToFindTheirGaps(t *testing.T) {
 		"faults=all weakens":   false,
 		"faults=pause weakens": true,
 		"max-pause=5s":         true,
+	}}.run(t)
+}
+
+func TestWriteTimeoutWithoutALateWriteIsAGap(t *testing.T) {
+	table[string]{gapTraits, "library timed timeout faults=pause", requestGaps(t), map[string]string{
+		"":                              "",
+		"write-timeout=never":           "",
+		"write-timeout=1s":              "unused",
+		"write-timeout=1s faults=delay": "",
+		"write-timeout=1s no-delay":     "", // nothing could be advised
 	}}.run(t)
 }

@@ -65,6 +65,15 @@ func (c check) offersWriteTimeout() bool {
 	return slices.ContainsFunc(c.Model.Head.Unset, func(d *syntax.DurationAnn) bool { return d.Flag() == subject.WriteTimeoutFlag })
 }
 
+// writesNeverTimeOut reports whether the check has a write timeout, but neither a delay nor any latency.
+func (c check) writesNeverTimeOut() bool {
+	_, hasTimeout := c.DurationOf(subject.WriteTimeoutFlag)
+	travel, _ := c.Duration("travel")
+	hasLatency := travel.Value != nil && travel.Value.Sign() > 0
+	mayDelay := slices.Contains(c.Model.FaultKinds(), "delay")
+	return hasTimeout && mayDelay && !c.Enables("delay") && !hasLatency
+}
+
 // lateWriteMayHarm reports whether a write that arrives after its sender has lost the lock can
 // violate a property, given storage's guard. It is false for a user's own job, which may model
 // timeouts itself.

@@ -105,7 +105,7 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 		{"check" + redisPy + " --pause 25s", "text md html", threadLocal},
 		{"threshold" + redisPy + " --pause 5s", "text md", threadLocal},
 		{"threshold" + redisPy + " --faults pause=1 --vary max-pause", "text", threadLocal},
-		{"threshold redis-py --timeout 90s", "text md", "limits the search. The lease checked is 30s; set yours with --ttl."},
+		{"threshold redis-py --timeout 90s", "text md", "limits the search. The lease checked is 30s; set yours with --lock-timeout."},
 		{"explain" + redisPy + " --faults pause,crash --brief", "text", threadLocal},
 		{"explain ttl --brief", "text", atomic},
 		{"explain ttl --ttl 30s --faults duplicate --brief", "text", "The model leaves out duplicate responses and renewals"},

@@ -120,7 +120,7 @@ func (a *app) runCompare(cmd *cobra.Command, o *compareOptions, args []string) e
 	if o.pins != "" {
 		return errors.New("--update-pins is for a suite; name one, such as lockcheck.yaml")
 	}
-	o.matrix.Protocols, o.matrix.ReadTimeout = args, o.timeout
+	o.matrix.Protocols, o.matrix.TypedTimeout = args, o.timeout
 	if o.matrix.HasRequirements() {
 		return a.runRequirements(o)
 	}

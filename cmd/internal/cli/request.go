@@ -109,6 +109,7 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 		t.AllowBrokenTokens()
 	}
 	r.Params = givenParams(cmd.Flags())
+	r.TypedTimeout = r.Timeout
 	r.ShortAdvice = !writesJSON(cmd)
 	p, err := verdict.Plan(t, r.Request)
 	if err != nil {
