@@ -30,6 +30,8 @@ type Exposure struct {
 	SameJob bool
 	// BothAct says how two clients can act as holder at once although storage checks their writes, or is nil.
 	BothAct *FaultEffect
+	// BothActWithoutFault says that this takes no fault.
+	BothActWithoutFault bool
 	// CrossResource says how an old holder can write one resource after a newer holder wrote another,
 	// if a SAFE check did not require that order. It is nil if the model has one resource.
 	CrossResource *FaultEffect

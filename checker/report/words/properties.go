@@ -106,5 +106,8 @@ func LosesData(property string) bool {
 // then points out if the lock has no token at all.
 func (p Property) NeedsToken() bool { return p.Remedy == consensusToken }
 
+// MutualExclusion is the property that two clients never act as holder. Any model with `believes` has it on request.
+const MutualExclusion = "mutual-exclusion"
+
 // TwoBelievers names the cover in which two clients act as holder. A SAFE that reaches it warns of that.
 const TwoBelievers = "two believers"

@@ -157,7 +157,9 @@ func risksOutside(r *report.Report) (heading string, risks []Risk) {
 	if e.ExtraClient != nil && !extraClientBreaks(e) {
 		risks = append(risks, extraClientRisk(r))
 	}
-	if e.BothAct != nil {
+	if e.BothActWithoutFault {
+		risks = append(risks, Risk{Text: "two clients can act as holder without any fault", Flags: e.BothAct.Flags})
+	} else if e.BothAct != nil {
 		risks = append(risks, Risk{Text: "two clients can still both act as holder", Flags: e.BothAct.Flags})
 	}
 

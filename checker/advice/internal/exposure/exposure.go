@@ -24,13 +24,17 @@ func OfSafe(ctx context.Context, check *plan.Plan) (*report.Exposure, error) {
 	t.kinds = slices.DeleteFunc(t.kinds, func(kind string) bool { return !slices.Contains(disabled, kind) })
 
 	e := newExposure(check)
+	e.BothAct = t.bothActWithoutFault(ctx) // it comes first, so that no larger search spends its budget
+	e.BothActWithoutFault = e.BothAct != nil
 	e.Reading = t.readingAdvice(ctx, nil)
 	verdictCoversReading := check.Reads() && slices.Contains(check.Properties, lostUpdate)
 	if e.Reading.Untested() && verdictCoversReading {
 		e.Reading = &report.ReadingJob{Outcome: report.Harmless, Claim: check.Claim(lostUpdate, false, nil)}
 	}
 	e.CrossResource = t.crossResource(ctx)
-	e.BothAct = t.bothAct(ctx)
+	if e.BothAct == nil {
+		e.BothAct = t.bothAct(ctx)
+	}
 	e.Faults = append(t.otherFaults(ctx), t.unmodelled()...)
 	if check.Request.Prove {
 		t.clearHarmsOfOwnFaults(ctx, e.Faults)

@@ -19,23 +19,7 @@ import (
 // This file tries the two jobs that fenced writes do not protect. In one, two holders read the
 // same balance, and then write with their tokens in order. The other has an effect outside storage.
 
-const lostUpdate, mutualExclusion = "no-lost-update", "mutual-exclusion"
-
-// bothAct returns how two clients can both act as holder although storage guards their writes.
-// It returns nil if it finds no way, or if the verdict is about mutual exclusion already.
-func (t *table) bothAct(ctx context.Context) *report.FaultEffect {
-	// A model that gets the property only by name has the general warning, which needs no search.
-	isDeclared := slices.ContainsFunc(t.check.Model.Properties, func(r *syntax.Rule) bool { return r.Title == mutualExclusion })
-	if !isDeclared || !t.guarded(nil) || slices.Contains(t.check.Properties, mutualExclusion) {
-		return nil
-	}
-	effect := t.firstHarm(ctx, nil, mutualExclusion, []string{"pause", "partition"})
-	if effect.Outcome != report.Breaks {
-		return nil
-	}
-	effect.Flags = strings.TrimSpace("--property " + mutualExclusion + " " + effect.Flags)
-	return &effect
-}
+const lostUpdate = "no-lost-update"
 
 // readingAdvice is [table.reading] for the lock as it is. If only writes are fenced it tries a
 // pause too, because users expect a fenced lock to withstand one.
