@@ -11,8 +11,8 @@ type CellID struct{ Protocol, Faults string }
 // These parts of a check's name belong to the file format of a baseline.
 const faultsFlag, jobSeparator = " --faults ", " with "
 
-// otherJobs are the cells that vary the job, and not the faults.
-var otherJobs = []string{SlowWork, ReadingWork}
+// otherJobs are the checks that vary something other than the faults.
+var otherJobs = []string{SlowWork, ReadingWork, Overlap}
 
 // CheckName returns the name under which a baseline stores one of the row's cells.
 func (r *MatrixRow) CheckName(faults string) string {

@@ -92,6 +92,9 @@ type MatrixRow struct {
 	// ReadingWork is a check of a job that reads first, which a baseline watches, or nil.
 	// Its Faults are [ReadingWork].
 	ReadingWork *MatrixCell
+	// Overlap is the check of [words.MutualExclusion] without faults, which a baseline watches, or nil.
+	// It is no cell, because a fenced lock may let its lease expire at any time.
+	Overlap *Compared
 	// Reading is what single faults do to a job that reads and then writes, or nil. It is only for people.
 	Reading *ReadingJob
 	// Advice has the repairs that a check of the protocol gives, or is nil. It is for people too.
@@ -115,6 +118,7 @@ type MatrixCell struct {
 	Harm      string           // the property that makes Worst violated
 	Also      string           // for people: the other harms that its faults do alone, such as "stuck"
 	Findings  string           // for a baseline: all that a Go model's own search has found
+	Under     string           // for a baseline: the faults of a job that reads
 	Upheld    string           // for a baseline: the properties of a user's model that hold, one on each line
 	Broken    string           // for a baseline: the most severe property that it upholds and the cell violates
 
@@ -146,6 +150,9 @@ const SlowWork = "slow work"
 
 // ReadingWork stands in place of the faults of [MatrixRow.ReadingWork].
 const ReadingWork = "a job that reads"
+
+// Overlap stands in place of the faults of [MatrixRow.Overlap].
+const Overlap = "no fault (two holders)"
 
 // IsUsers reports whether the row is about the user's own model or settings.
 func (r *MatrixRow) IsUsers() bool { return r.Backend == "" || r.Configured }

@@ -178,8 +178,8 @@ var storedFiles = map[string][]storedCommands{
 	"0.18.0": {
 		replays("redlock-renew.json", "redlock-renew.itf.json", "late-takeover.json my-heartbeat.murphi"),
 		exits(0, table18+asJSON).withKeysOf("takeover-v2.json"),
-		exits(0, table18+" --baseline takeover-baseline.json",
-			"compare my-lock.murphi,zkqueue --expect no-data-loss --fencing --faults pause,crash"+tableBaseline),
+		exits(0, table18+" --baseline takeover-baseline.json"),
+		exits(0, "compare my-lock.murphi,zkqueue --expect no-data-loss --fencing --faults pause,crash"+tableBaseline).printing("baseline does not say whether"),
 		suitePasses("gate/lockcheck.yaml --baseline gate/suite-baseline.json"),
 	},
 }

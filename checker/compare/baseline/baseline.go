@@ -49,6 +49,8 @@ type Check struct {
 	Constant *string `json:"constant,omitempty"`
 	// Reaches has a line for each of [report.Report.ReachedHazards].
 	Reaches string `json:"reaches,omitempty"`
+	// Under holds the faults of the cell for a job that reads. Up to release 0.18.0, that had all of its table's.
+	Under string `json:"under,omitempty"`
 	// Findings are the [Findings] of a Go model's cell.
 	Findings string `json:"findings,omitempty"`
 }

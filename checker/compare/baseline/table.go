@@ -39,6 +39,7 @@ func storedCell(c *report.MatrixCell, check *report.Compared) Check {
 	stored.recordProperties(check, slices.Concat(propertiesToStore(c, check.Report.Result), splitLines(c.Upheld)))
 	stored.Reaches = strings.Join(check.Report.ReachedHazards, "\n")
 	stored.Findings = c.Findings
+	stored.Under = c.Under
 	return stored
 }
 
@@ -101,7 +102,12 @@ func OfTable(m *report.Matrix, c *report.Comparison) (*Baseline, error) {
 		}
 	}
 
-	cells := storedCells(m, c)
+	overlaps, err := storedOverlaps(m)
+	if err != nil {
+		return nil, err
+	}
+
+	cells := append(storedCells(m, c), overlaps...)
 	slices.SortFunc(cells, compareNames)
 	cells = slices.CompactFunc(cells, func(a, b Check) bool { return a.Name == b.Name }) // m.murphi and ./m.murphi have the same cells
 	return &Baseline{Schema: Schema, Checks: cells}, nil
@@ -154,6 +160,14 @@ func (b *Baseline) CompareTable(m *report.Matrix, c *report.Comparison) {
 		check.Differences = append(check.Differences, j.Changes...)
 		check.Untested = cmp.Or(check.Untested, j.Untested)
 	})
+
+	for _, row := range m.Rows {
+		if row.Overlap != nil {
+			id := overlapOf(row.Overlap).id()
+			delete(gone, id)
+			compareOverlap(m, c, row.Overlap, stored[id])
+		}
+	}
 
 	for _, was := range sortedByName(gone) {
 		removal := changedCell("", was.Cell, noCell)

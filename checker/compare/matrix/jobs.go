@@ -12,7 +12,7 @@ import (
 	"lockcheck/checker/report/words"
 )
 
-// This file has the cells that vary the job, and not the faults.
+// This file has the checks that vary the job's time, and not the faults.
 
 // slowWork returns a cell without faults whose work takes up to twice the lease, or nil.
 func (t *Table) slowWork(target *column, params map[string]string) *cell {
@@ -38,56 +38,6 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 		if !t.req.hasExpectation() { // nothing would gate the cell
 			return nil
 		}
-	}
-	return c
-}
-
-// readingWork returns the cell in which a baseline watches a job that reads first, or nil. It is for a
-// user's Murphi model, in which an edit can break that job and leave every other cell as it is.
-func (t *Table) readingWork(r *row, params map[string]string, sets []faultSet) *cell {
-	target := r.column
-	isUsersMurphi := !r.GoModel && target.Entry == nil
-	canVaryJob := r.ReadingFlags != "" && params["workload"] == ""
-	if !t.req.Baseline || !isUsersMurphi || !canVaryJob || len(sets) == 0 {
-		return nil
-	}
-
-	faults := sets[widest(sets)].flag
-	added := []setting{{"faults", faults}, {"workload", "rmw"}}
-	params = maps.Clone(params)
-	params["workload"] = "rmw"
-	if reads, _ := target.param("reads"); slices.Contains(reads.Values, "fenced") && params["reads"] == "" {
-		params["reads"] = "fenced"
-		added = append(added, setting{"reads", "fenced"})
-	}
-
-	// A proof may fail for this job alone, and an undecided cell cannot be stored.
-	var omitted []string
-	for _, flag := range slices.Sorted(maps.Keys(params)) {
-		if target.NeedsProof(flag, params[flag]) {
-			omitted = append(omitted, "--"+flag)
-			delete(params, flag)
-		}
-	}
-
-	c := t.cell(target, params, faults)
-	c.request.Request.ImpliedFaults = t.EveryFault
-	// Any other expectation is about the table's own job, and so is one that an unfenced read would fail.
-	mustKeepData := t.req.Expect == report.NoDataLoss && r.Fenced && params["reads"] == "fenced"
-	if !mustKeepData {
-		c.request.Expect.Text = ""
-	}
-	if len(t.req.Properties) > 0 {
-		c.request.Request.Properties = nil // a selection for that job would leave out lost updates
-		omitted = append(omitted, "--property")
-	}
-	c.MatrixCell = &report.MatrixCell{Flags: &report.CellFlags{Added: texts(added), Omitted: omitted}}
-	if _, err := t.plan(target, c); err != nil {
-		return nil
-	}
-	if b := t.req.Stored; b != nil && !b.HasReadingWork() {
-		t.noteMissingRow(report.ReadingWork)
-		return nil
 	}
 	return c
 }

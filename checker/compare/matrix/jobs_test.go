@@ -27,7 +27,7 @@ func TestCellsOfOtherJobsStateTheirFlags(t *testing.T) {
 	req := Request{Protocols: []string{starterFile(t), "redlock"}, Baseline: true}
 	req.Fencing = true
 	table := layOut(t, req)
-	if got, want := table.Rows[0].ReadingWork.Flags.Added, []string{"--faults all", "--workload rmw", "--reads fenced"}; !slices.Equal(got, want) {
+	if got, want := table.Rows[0].ReadingWork.Flags.Added, []string{"--faults none", "--workload rmw", "--reads fenced"}; !slices.Equal(got, want) {
 		t.Errorf("the job that reads adds %q, want %q", got, want)
 	}
 	if got, want := table.Rows[1].SlowWork.Flags.Added, []string{"--faults none", "--timing bounded", "--max-hold '2*ttl'"}; !slices.Equal(got, want) {
@@ -39,16 +39,6 @@ func TestCellsOfOtherJobsStateTheirFlags(t *testing.T) {
 	req.Params = map[string]string{"clients": "any"}
 	if got, want := layOut(t, req).Rows[0].ReadingWork.Flags.Omitted, []string{"--clients", "--property"}; !slices.Equal(got, want) {
 		t.Errorf("the job that reads omits %q, want %q", got, want)
-	}
-}
-
-func TestJobThatReadsHasAllFaultsOfItsTable(t *testing.T) {
-	for faults, want := range map[string]string{"": "all", "pause,crash": "pause,crash", "none,pause": "pause"} {
-		table := layOut(t, Request{Protocols: []string{starterFile(t)}, Baseline: true, Request: request.Request{Faults: faults}})
-		reading := table.Suite.Checks[len(table.Suite.Checks)-1].Request
-		if reading.Params["workload"] != "rmw" || reading.Faults != want {
-			t.Errorf("with --faults %q, the last check has %v and the faults %q", faults, reading.Params, reading.Faults)
-		}
 	}
 }
 
@@ -126,7 +116,7 @@ func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
 	other := modelFile(t, "other", withJobs, "crash")
 	storing := func(given params) Request { return Request{Baseline: true, Request: request.Request{Params: given}} }
 	newer := &baseline.Baseline{Checks: []baseline.Check{{Name: rowOf(mine).CheckName(report.ReadingWork)}}}
-	const fenced, plain = "--faults all --workload rmw --reads fenced", "--faults all --workload rmw"
+	const fenced, plain = "--workload rmw --reads fenced", "--workload rmw"
 	for name, c := range map[string]struct {
 		protocol string
 		req      Request
@@ -145,7 +135,7 @@ func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
 		c.req.Protocols = []string{c.protocol}
 		added, omitted := "", 0
 		if cell := layOut(t, c.req).Rows[0].ReadingWork; cell != nil {
-			added, omitted = strings.Join(cell.Flags.Added, " "), len(cell.Flags.Omitted)
+			added, omitted = strings.Join(cell.Flags.Added[1:], " "), len(cell.Flags.Omitted)
 		}
 		if added != c.added || omitted > 0 {
 			t.Errorf("%s: it adds %q, and omits %d flags", name, added, omitted)

@@ -94,11 +94,14 @@ type row struct {
 // A cell owns its request and, from [Table.Run] on, its result.
 type cell struct {
 	*report.MatrixCell
-	request  suite.Check
-	result   *report.Compared
-	subsets  []*cell // those whose runs are all runs of this one
-	gaps     []gap
-	openHarm string // why its harm is not fully decided, or empty
+	request suite.Check
+	result  *report.Compared
+	subsets []*cell // those whose runs are all runs of this one
+	gaps    []gap
+	flag    string // its faults, as far as the lock models them
+	// widestFaults is set for a job that reads. It is the flag of the row's cell with the most faults.
+	widestFaults string
+	openHarm     string // why its harm is not fully decided, or empty
 	// anyLength says that the model has no durations, so the cell lets a fault last longer than was asked.
 	anyLength bool
 	// missesReachable says that a Go model's properties may hold only because it does too little.
@@ -335,6 +338,7 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 	r.Cells = make([]report.MatrixCell, len(sets))
 	for i, set := range sets {
 		c := t.cell(target, params, set.flag)
+		c.flag = set.flag
 		if !t.req.Timed && !t.declaredTimed(target) { // the deadline of a fault's rule can rule out runs
 			c.request.Subsets, c.subsets = set.subsets, r.cells[i-set.subsets:i]
 		}

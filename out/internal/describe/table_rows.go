@@ -57,7 +57,7 @@ func faultMeaning(heading string) string {
 	case report.SlowWork:
 		return "the work outlasts the lease"
 	case report.ReadingWork:
-		return "the job reads before it writes, under the table's faults together"
+		return "the job reads before it writes, under the faults that a job without a read survives"
 	case "none":
 		return "nothing fails"
 	case "all":
