@@ -16,7 +16,7 @@ import (
 // id identifies a stored cell, whatever the order of its faults.
 func (c Check) id() report.CellID {
 	protocol, faults := report.SplitCheckName(c.Name)
-	return report.CellID{protocol, strings.Join(slices.Sorted(strings.SplitSeq(faults, ",")), ",")}
+	return report.CellID{Protocol: protocol, Faults: strings.Join(slices.Sorted(strings.SplitSeq(faults, ",")), ",")}
 }
 
 // noCell stands in a [report.Difference] for a cell that the table or its baseline lacks.
