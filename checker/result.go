@@ -52,6 +52,8 @@ type Result struct {
 	Varied *Variation `json:",omitempty"`
 	// Shortfalls are the searches behind the request's defaults that have run out, and found nothing.
 	Shortfalls []Shortfall `json:",omitempty"`
+	// SoughtStuckLock says that one of those searches has looked for a stuck lock, which a timed one cannot.
+	SoughtStuckLock bool `json:",omitempty"`
 
 	// Sliced says that the counts are those of a slice: see [Options.SliceAfter].
 	Sliced bool

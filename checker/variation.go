@@ -20,7 +20,8 @@ type Variation struct {
 	TimedRules bool `json:",omitempty"`
 }
 
-// A Shortfall says how far a search behind a default got before it ran out of its budget.
+// A Shortfall says how far a search behind a default got, if it ran out of its budget, or if
+// its shortest violation is none of the check.
 type Shortfall struct {
 	With string // what it tried: "3 clients"
 	// Clear has the smaller sets of faults under which it was complete, such as "none" and "pause".

@@ -28,6 +28,9 @@ func Result(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Repo
 	if res.Varied != nil {
 		r := reportOf(ctx, p.Searcher(res), res)
 		noteVariation(r)
+		if res.Varied.TimedRules { // no flag gives an untimed check those rules
+			r.Command = p.Command()
+		}
 		return r
 	}
 	if plan.AnswersAnyClients(res) {

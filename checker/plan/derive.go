@@ -29,7 +29,7 @@ func (p *Plan) With(change Change) (*Plan, error) {
 		target = target.withEntryParams(change.Params)
 	}
 	if change.TimedRules {
-		target = target.withTimedRules()
+		target = target.WithTimedRules()
 	}
 	if change.Extend != nil || change.Edit != nil { // no other plan can share an edited model
 		return target.newPlan(req, change)

@@ -47,13 +47,7 @@ func searchDefaults(ctx context.Context, p *plan.Plan, res *checker.Result) (*ch
 		if err != nil {
 			return nil, err
 		}
-		if found.shortfall != nil {
-			res = new(*res)
-			res.Shortfalls = append(slices.Clip(res.Shortfalls), *found.shortfall)
-		}
-		if found.decides() || found.gaps != nil {
-			res = decide(report.Evidence{Own: res, Hidden: found.hidden, Stopped: found.stopped, Gaps: found.gaps})
-		}
+		res = found.addTo(res)
 		if found.stopped != nil {
 			break
 		}

@@ -32,11 +32,14 @@ func (run *Run) SurelyStuck(p *syntax.Rule, most int) (stuck, decided bool) {
 }
 
 func (m *machine) stuck(p *syntax.Rule, args []int64, from []cell, most int) (stuck, decided bool) {
-	found, complete := m.findReliably(from, most, func(state []cell) bool {
-		holds, early := m.property(p, args, state, m.look(state))
-		return holds || early != nil && early.failure != nil // what fails counts as true
-	})
+	found, complete := m.findReliably(from, most, func(state []cell) bool { return m.meets(p, args, state) })
 	return !found, found || complete
+}
+
+// meets reports whether a state is a goal of a liveness property. What fails counts as true.
+func (m *machine) meets(p *syntax.Rule, args []int64, state []cell) bool {
+	holds, early := m.property(p, args, state, m.look(state))
+	return holds || early != nil && early.failure != nil
 }
 
 // findReliably looks for a wanted state among those that reliable steps lead to. It gives up

@@ -67,22 +67,24 @@ func (b *Batch) behindDefaults(ctx context.Context, p *plan.Plan, own *checker.R
 	res, err := verdict.TryDefaults(ctx, p, own)
 	isDecided := err == nil && res.Varied == nil && !res.CutShort() && slices.Equal(decisionsOf(res), decisionsOf(own))
 	if isDecided {
-		b.opt.Cache.put(key, behind{res.Gaps, res.Shortfalls})
+		b.opt.Cache.put(key, behind{res.Gaps, res.Shortfalls, res.SoughtStuckLock})
 	}
 	return res, err
 }
 
 // behind is what the searches behind the defaults add to a result without a hidden violation.
 type behind struct {
-	Gaps       []checker.Gap
-	Shortfalls []checker.Shortfall
+	Gaps            []checker.Gap
+	Shortfalls      []checker.Shortfall
+	SoughtStuckLock bool
 }
 
 func (b behind) addTo(own *checker.Result) *checker.Result {
 	res := report.WithGaps(own, b.Gaps...)
-	if b.Shortfalls != nil {
+	if b.Shortfalls != nil || b.SoughtStuckLock {
 		res = new(*res)
 		res.Shortfalls = b.Shortfalls
+		res.SoughtStuckLock = b.SoughtStuckLock
 	}
 	return res
 }

@@ -32,6 +32,9 @@ var (
 	FencedReads = Scaled(100_000)
 	// StuckLock is for a lock that gets stuck, in a timed check.
 	StuckLock = Of(100_000)
+	// Recovery is for what can follow such a run in time. It runs in the interpreter, and counts the
+	// values of the clocks as zones.
+	Recovery = Size{States: 2_000, Zones: 200_000}
 	// Hazard is for a hazard that a SAFE has missed. Past it, the hazard may be reachable.
 	Hazard = Of(100_000)
 	// Overrun is for work that outlasts the lease.

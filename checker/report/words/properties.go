@@ -111,3 +111,6 @@ const MutualExclusion = "mutual-exclusion"
 
 // TwoBelievers names the cover in which two clients act as holder. A SAFE that reaches it warns of that.
 const TwoBelievers = "two believers"
+
+// Recoverable is the property that a stuck lock violates.
+const Recoverable = "recoverable"

@@ -41,7 +41,7 @@ type Outcome struct {
 	// nil if there is none.
 	Deciding plan.Answer
 	Change   plan.Change
-	// Clear has the sets of faults under which a search was complete, and found nothing that counts.
+	// Clear has the sets of faults under which a search was complete, and found nothing that is wanted.
 	Clear []string
 	// CutBy is the timeout, signal or lack of memory that has ended the searches, or nil.
 	CutBy *checker.Limit
@@ -101,8 +101,10 @@ func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
 			return Outcome{}, err
 		}
 
+		isFound := answer.Outcome() == plan.Found
+		isDiscounted := isFound && q.Counts != nil && !q.Counts(answer) // a longer run may count
 		decides := false
-		if answer.Outcome() == plan.Found && (q.Counts == nil || q.Counts(answer)) {
+		if isFound && !isDiscounted {
 			decides = slices.ContainsFunc(found.keep(whole, answer, faults), q.wants(answer.Plan))
 		}
 		if decides {
@@ -116,7 +118,7 @@ func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
 			return found, nil
 		case decides && (!q.Every || len(q.Change.Properties) == 0):
 			return found, nil
-		case !decides && answer.Err == nil && answer.Limit == nil:
+		case !decides && !isDiscounted && answer.Err == nil && answer.Limit == nil:
 			found.Clear = append(found.Clear, faults)
 		}
 	}

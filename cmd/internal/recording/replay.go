@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/replay"
@@ -67,10 +68,15 @@ func (r *Recording) Replay(t *plan.Target, warn func(string)) (*report.Report, e
 }
 
 // replayOn replays the recording on one version of the model. A check of a model that breaks the rules
-// of an ordinal records a run with plain tokens, so it tries those too.
+// of an ordinal records a run with plain tokens, so it tries those too. So it does with the rules of a
+// timed check, whose stuck run is recorded without times.
 func (r *Recording) replayOn(t *plan.Target, s strictness) (*report.Report, error) {
 	var first error
-	for _, variant := range append([]*plan.Target{t}, t.PlainVariants()...) {
+	variants := append([]*plan.Target{t}, t.PlainVariants()...)
+	if r.property == words.Recoverable {
+		variants = append(variants, t.WithTimedRules())
+	}
+	for _, variant := range variants {
 		var replayed *report.Report
 		p, err := r.plan(variant)
 		if err == nil {

@@ -19,6 +19,8 @@ import (
 func ignoredDurations(r *report.Report, shown *checker.PropertyResult) string {
 	unlimited := ignoredBounds(r, shown.Trace)
 	switch {
+	case r.Result.Varied != nil && r.Result.Varied.Stuck: // they allow the run, as a note says
+		return ""
 	case enoughOf(r) != nil:
 		return unlimited + enoughText(enoughOf(r), r.Renewal)
 	case unlimited != "" && shown.Kind != "liveness":

@@ -278,6 +278,9 @@ func untestedByTable(r *report.Report) string {
 			return "whether " + wording(r, q.Name).Fails + "; that needs --timing any"
 		}
 	}
+	if r.Result.SoughtStuckLock { // but only under the check's own faults
+		return "whether " + wording(r, words.Recoverable).Fails + "; that needs --timing any"
+	}
 	return skipped(r)
 }
 
