@@ -43,7 +43,7 @@ func TestDefaults(t *testing.T) {
 		all   = third + reads + stuck + ", stuck/timed rules@100000, stuck/third client@25000, long job"
 
 		thirdTwice = third + ", third client@6250"
-		lesserHarm = thirdTwice + ", third client@6250" + reads + ", long job"
+		lesserHarm = thirdTwice + reads + ", long job"
 	)
 	plantest.CheckRules(t, []plantest.Rule{
 		{"hide nothing", tries, hidesNothing, all, "SAFE HH"},
@@ -59,7 +59,7 @@ func TestDefaults(t *testing.T) {
 		{"outranks a gap", tries + "vacuous", but(script{"third client": "V?"}), thirdTwice, "UNSAFE V?"},
 		{"a job that reads", tries, but(script{"reads": "V"}), third + reads + reads, "UNSAFE ??V"},
 		{"outranks a lesser harm", tries, but(script{"third client": "HV", "reads": "V"}),
-			thirdTwice + ", third client@6250" + reads + reads, "UNSAFE ??V"},
+			thirdTwice + reads + reads, "UNSAFE ??V"},
 		{"a long job", tries, but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, job-time"},
 		{"and a gap", tries + "vacuous", but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, vacuous, job-time"},
 		{"a signal", tries, but(script{"third client": "?? interrupt"}), third, "INCOMPLETE ?? interrupt"},

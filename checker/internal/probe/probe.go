@@ -88,10 +88,14 @@ func Map[T, R any](ctx context.Context, c *subject.Config, items []T, f func(con
 
 // Trace is like [Try], but an answer with a violation has its traces. That takes a second search.
 func Trace(ctx context.Context, p *plan.Plan, change plan.Change, effort plan.Effort) plan.Answer {
+	return TraceIf(ctx, p, change, effort, func(answer plan.Answer) bool { return answer.Outcome() == plan.Found })
+}
+
+// TraceIf is [Trace] for a caller that needs the traces only of some answers.
+func TraceIf(ctx context.Context, p *plan.Plan, change plan.Change, effort plan.Effort, isShown func(plan.Answer) bool) plan.Answer {
 	shared := change
 	shared.Probe = true
-	answer := Try(ctx, p, shared, effort)
-	if answer.Outcome() != plan.Found {
+	if answer := Try(ctx, p, shared, effort); !isShown(answer) {
 		return answer
 	}
 	return durations.Confirm(ctx, p.Try(ctx, change, effort))

@@ -27,7 +27,7 @@ type Query struct {
 	Every bool
 	// Sets replaces the check's [Sets], unless it is nil.
 	Sets []string
-	// Try replaces [plan.Plan.Try], unless it is nil. An answer with a violation must have its traces.
+	// Try replaces [plan.Plan.Try], unless it is nil. A violation without a trace is not kept.
 	Try func(context.Context, *plan.Plan, plan.Change, plan.Effort) plan.Answer
 	// Counts, unless it is nil, says whether the violations of an answer count.
 	Counts func(plan.Answer) bool
@@ -134,7 +134,7 @@ func (o *Outcome) keep(whole *plan.Plan, answer plan.Answer, faults string) (kep
 	}
 
 	for _, q := range answer.Properties {
-		if q.Decision != checker.Violated || o.violates(q.Name) {
+		if q.Decision != checker.Violated || q.Trace == nil || o.violates(q.Name) {
 			continue
 		}
 		replayed, isRun := whole.Replay(q)
