@@ -125,9 +125,3 @@ func TestHarmlessLookingBugsFailUnlessAllowed(t *testing.T) {
 		expectOutput(t, "--target redis --runs 1 --replay "+c.schedule+" --allow "+c.property, command, 0, c.property+` violated`)
 	})
 }
-
-func TestTraceShowsPlainHTTP(t *testing.T) {
-	t.Parallel()
-	expectOutput(t, "--target etcd --lease 2s --replay acquire.1:delay-response", goProgram(t, "gateway"), 1,
-		`A's POST /v3/kv/range {"key":"<lock>"} -> 200 {"revision":"\d+"} .* B's POST /v3/kv/put {"key":"<lock>",.* A's POST /v3/kv/put`)
-}

@@ -62,7 +62,7 @@ func fixture(name, script string) func(*testing.T) string {
 	}
 }
 
-var goPrograms = fixture("go", `go build -o "$OUT" . ./testdata/planted ./testdata/redlock ./testdata/advisory ./testdata/expiring ./testdata/confirming ./testdata/reentrant ./testdata/multikey ./testdata/gateway ./examples/go/...`)
+var goPrograms = fixture("go", `go build -o "$OUT" . ./testdata/planted ./testdata/redlock ./testdata/advisory ./testdata/expiring ./testdata/confirming ./testdata/reentrant ./testdata/multikey ./testdata/gateway ./testdata/blob ./examples/go/...`)
 
 // liveTest is a run of lockcheck-live test, and the properties that it must report as violated.
 type liveTest struct {

@@ -78,7 +78,7 @@ func withoutRoutineEvents(events []*event) []*event {
 
 // foldRepetitions keeps only the first of a client's equal exchanges, such as a waiter's
 // attempts, until something else happens. They may differ in numbers and random values, but
-// not in their keys. counts says how many events each stands for.
+// not in their keys or their HTTP status. counts says how many events each stands for.
 func foldRepetitions(events []*event, lock string) (shown []*event, counts map[*event]int) {
 	counts = map[*event]int{}
 	first := map[string]*event{}
@@ -86,7 +86,7 @@ func foldRepetitions(events []*event, lock string) (shown []*event, counts map[*
 	for _, e := range events {
 		x := e.exchange
 		if x != nil && !x.faulted {
-			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", x.namedKeys(lock), "\n", outline(x.response))
+			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", x.namedKeys(lock), "\n", x.httpStatus(), "\n", outline(x.response))
 			if first[key] != nil {
 				counts[first[key]]++
 				continue
@@ -99,6 +99,13 @@ func foldRepetitions(events []*event, lock string) (shown []*event, counts map[*
 		counts[e] = 1
 	}
 	return shown, counts
+}
+
+var statusLine = regexp.MustCompile(`^HTTP/1\.\d \d+`)
+
+// httpStatus is equal for responses with the same status, whether or not they were decoded.
+func (x *exchange) httpStatus() string {
+	return fmt.Sprint(x.status, string(statusLine.Find(x.response)))
 }
 
 var keyName = regexp.MustCompile(`[\w:/.{}#@-]+`)

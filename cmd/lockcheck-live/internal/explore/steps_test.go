@@ -81,6 +81,37 @@ func TestUnknownProtocolsAreReadable(t *testing.T) {
 	}
 }
 
+func TestLongJSONKeepsBothEnds(t *testing.T) {
+	words := &wording{hide: (&tester{}).hide("lockA")}
+	body := `{"condition":"absent",` + strings.Repeat(`"x":1,`, 30) + `"owner":"me","expires":"in ten"}`
+	const want = `POST / {"condition":"absent","x":1,"x":1,"x":1," ... "owner":"me","expires":"in ten"}`
+	if got := words.readable([]byte("POST / "+body), 80); got != want {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestStepsFoldOnlyEqualStatuses(t *testing.T) {
+	for _, c := range []struct {
+		responses [2]string
+		statuses  [2]int
+		steps     int
+	}{
+		{[2]string{"409", "201"}, [2]int{409, 201}, 2},
+		{[2]string{"409 wait 950", "409 wait 850"}, [2]int{409, 409}, 1},
+		{[2]string{"409", "201"}, [2]int{}, 1}, // the rest of a TTL
+		{[2]string{"HTTP/1.1 409 \r\n\r\n", "HTTP/1.1 201 \r\n\r\n"}, [2]int{}, 2},
+		{[2]string{"HTTP/1.1 409 \r\n\r\n95", "HTTP/1.1 409 \r\n\r\n85"}, [2]int{}, 1},
+	} {
+		r := history("1 A request, 2 A request", 0)
+		for i, e := range r.events[1:3] {
+			e.exchange = &exchange{request: []byte("PUT /name"), response: []byte(c.responses[i]), status: c.statuses[i]}
+		}
+		if steps, _ := r.steps(r.events[2], nil); len(steps[1:]) != c.steps {
+			t.Errorf("%q: got %+v", c.responses, steps[1:])
+		}
+	}
+}
+
 func TestStepsShowALossThatWasPrintedTooEarly(t *testing.T) {
 	r := history("1 B acquired", 0)
 	a := r.clients[0]

@@ -95,6 +95,7 @@ func (r *run) decodedPacket(c *client, s *stream, chunk proxy.Chunk, m *wire.Mes
 		}
 	case s.pending[m.Request] != nil:
 		p.answers = s.pending[m.Request]
+		p.answers.status = m.Status
 		s.answered = p.answers
 		delete(s.pending, m.Request)
 		r.recordResponse(c, p.answers, []byte(m.Text))

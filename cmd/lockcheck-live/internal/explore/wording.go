@@ -112,9 +112,10 @@ var (
 )
 
 // readable shortens a message to a line of text. It drops the headers of HTTP that could not be
-// decoded, because they may be secret.
+// decoded, and values in a query, because they may be secret.
 func (w *wording) readable(data []byte, width int) string {
-	text := w.rename(httpHeader.ReplaceAllString(string(data), "$1 "))
+	text := httpHeader.ReplaceAllString(string(data), "$1 ")
+	text = w.rename(w.maskQueries(text))
 	if isBinary(data) {
 		text = wire.Fragments([]byte(text))
 	}
@@ -122,24 +123,38 @@ func (w *wording) readable(data []byte, width int) string {
 	switch {
 	case text == "":
 		return fmt.Sprintf("(%d bytes)", len(data))
-	case len(text) > width: // the operation comes first, its arguments last
-		head, tail := text[:width*6/10], text[len(text)-width*4/10:]
-		if i := strings.LastIndexByte(head, ' '); i > 0 {
-			head = head[:i]
-		}
-		return head + " ... " + tail[strings.IndexByte(tail, ' ')+1:]
+	case len(text) > width:
+		return shortened(text, width)
 	}
 	return text
 }
+
+// longestCutWord is the most that shortened gives up to end at a space. Compact JSON has none.
+const longestCutWord = 20
+
+// shortened keeps the start of a text, which has the operation, and the end, which has its arguments.
+func shortened(text string, width int) string {
+	head, tail := text[:width*6/10], text[len(text)-width*4/10:]
+	if i := strings.LastIndexByte(head, ' '); i > 0 && len(head)-i <= longestCutWord {
+		head = head[:i]
+	}
+	if i := strings.IndexByte(tail, ' '); i < longestCutWord {
+		tail = tail[i+1:]
+	}
+	return head + " ... " + tail
+}
+
+// secretMark stands for a secret in a trace.
+const secretMark = "<secret>"
 
 var secretName = regexp.MustCompile(`(?i)PASS|_PWD|SECRET|TOKEN`)
 
 // hide shortens a lock's random name, and masks the secrets in the command's environment.
 func (t *tester) hide(lock string) *strings.Replacer {
-	pairs := []string{lock, "<lock>"}
+	pairs := []string{lock, lockMark}
 	for _, variable := range t.Env {
 		if name, value, _ := strings.Cut(variable, "="); secretName.MatchString(name) && len(value) >= 4 {
-			pairs = append(pairs, value, "<secret>")
+			pairs = append(pairs, value, secretMark)
 		}
 	}
 	return strings.NewReplacer(pairs...)

@@ -50,11 +50,11 @@ func etcdRequest(method string, body []byte) *Message {
 	case *pb.RangeRequest:
 		m.Text = rangeRequest(r)
 	case *pb.PutRequest:
-		m.Text = putRequest(r)
+		m.Text = putRequest(r, hexLease)
 	case *pb.DeleteRangeRequest:
 		m.Text = deleteRequest(r)
 	case *pb.TxnRequest:
-		m.Text = txnRequest(r)
+		m.Text = txnRequest(r, hexLease)
 	case *pb.LeaseGrantRequest:
 		m.Text, m.TTL = fmt.Sprintf("%s TTL=%ds", name, r.TTL), time.Duration(r.TTL)*time.Second
 	case *pb.LeaseKeepAliveRequest:
@@ -84,10 +84,17 @@ func rangeRequest(r *pb.RangeRequest) string {
 	return text
 }
 
-func putRequest(r *pb.PutRequest) string {
+// A leaseFormat prints the ID of a lease as the other calls of its API do.
+type leaseFormat string
+
+const hexLease, decimalLease leaseFormat = "%016x", "%d"
+
+func (f leaseFormat) text(id int64) string { return fmt.Sprintf(string(f), id) }
+
+func putRequest(r *pb.PutRequest, lease leaseFormat) string {
 	text := "Put " + value(r.Key) + " " + value(r.Value)
 	if r.Lease != 0 {
-		text += fmt.Sprintf(" with lease %016x", r.Lease)
+		text += " with lease " + lease.text(r.Lease)
 	}
 	return text
 }
@@ -96,7 +103,7 @@ func deleteRequest(r *pb.DeleteRangeRequest) string { return "DeleteRange " + ke
 
 var relations = map[pb.Compare_CompareResult]string{pb.Compare_EQUAL: "=", pb.Compare_GREATER: ">", pb.Compare_LESS: "<", pb.Compare_NOT_EQUAL: "!="}
 
-func txnRequest(r *pb.TxnRequest) string {
+func txnRequest(r *pb.TxnRequest, lease leaseFormat) string {
 	var conditions []string
 	for _, c := range r.Compare {
 		operand := fmt.Sprint(c.GetVersion() + c.GetCreateRevision() + c.GetModRevision()) // one is set
@@ -104,7 +111,7 @@ func txnRequest(r *pb.TxnRequest) string {
 		case pb.Compare_VALUE:
 			operand = value(c.GetValue())
 		case pb.Compare_LEASE:
-			operand = fmt.Sprintf("%016x", c.GetLease())
+			operand = lease.text(c.GetLease())
 		}
 		conditions = append(conditions, fmt.Sprintf("%s(%s) %s %s", strings.ToLower(c.Target.String()), keys(c.Key, c.RangeEnd), relations[c.Result], operand))
 	}
@@ -112,25 +119,25 @@ func txnRequest(r *pb.TxnRequest) string {
 	if conditions != nil {
 		text += " if " + strings.Join(conditions, " and ") + " then"
 	}
-	text += " " + txnOperations(r.Success)
+	text += " " + txnOperations(r.Success, lease)
 	if len(r.Failure) > 0 {
-		text += " else " + txnOperations(r.Failure)
+		text += " else " + txnOperations(r.Failure, lease)
 	}
 	return text
 }
 
-func txnOperations(ops []*pb.RequestOp) string {
+func txnOperations(ops []*pb.RequestOp, lease leaseFormat) string {
 	var texts []string
 	for _, op := range ops {
 		switch op := op.Request.(type) {
 		case *pb.RequestOp_RequestRange:
 			texts = append(texts, rangeRequest(op.RequestRange))
 		case *pb.RequestOp_RequestPut:
-			texts = append(texts, putRequest(op.RequestPut))
+			texts = append(texts, putRequest(op.RequestPut, lease))
 		case *pb.RequestOp_RequestDeleteRange:
 			texts = append(texts, deleteRequest(op.RequestDeleteRange))
 		case *pb.RequestOp_RequestTxn:
-			texts = append(texts, txnRequest(op.RequestTxn))
+			texts = append(texts, txnRequest(op.RequestTxn, lease))
 		}
 	}
 	return list(texts)
@@ -159,13 +166,7 @@ func etcdResponse(method string, body []byte) (text string, notification bool) {
 	case *pb.DeleteRangeResponse:
 		return fmt.Sprint("deleted ", r.Deleted), false
 	case *pb.TxnResponse:
-		text = fmt.Sprintf("%t at revision %d", r.Succeeded, r.Header.GetRevision())
-		for _, op := range r.Responses {
-			if read := op.GetResponseRange(); read != nil {
-				text += ", " + keyValues(read.Kvs)
-			}
-		}
-		return text, false
+		return txnResponse(r), false
 	case *pb.LeaseGrantResponse:
 		return fmt.Sprintf("%016x, TTL=%ds", r.ID, r.TTL), false
 	case interface{ GetTTL() int64 }:
@@ -179,6 +180,16 @@ func etcdResponse(method string, body []byte) (text string, notification bool) {
 		return Fragments(body), false
 	}
 	return "OK", false
+}
+
+func txnResponse(r *pb.TxnResponse) string {
+	text := fmt.Sprintf("%t at revision %d", r.Succeeded, r.Header.GetRevision())
+	for _, op := range r.Responses {
+		if read := op.GetResponseRange(); read != nil {
+			text += ", " + keyValues(read.Kvs)
+		}
+	}
+	return text
 }
 
 func keyValues(kvs []*mvccpb.KeyValue) string {

@@ -76,7 +76,10 @@ func (h *http1) nextRequest(data []byte) (int, *Message, error) {
 }
 
 // operationHeaders say what a request does. The others are routine, or secret.
-var operationHeaders = []string{"X-Amz-Target", "If-Match", "If-None-Match"}
+var operationHeaders = []string{
+	"X-Amz-Target", "If-Match", "If-None-Match", "If-Unmodified-Since", "x-goog-if-generation-match", "x-goog-if-metageneration-match",
+	"x-ms-lease-action", "x-ms-lease-id", "x-ms-proposed-lease-id", "x-ms-lease-duration", "x-ms-lease-break-period",
+}
 
 func describeRequest(request *http.Request, body []byte) *Message {
 	m := &Message{Text: request.Method + " " + request.RequestURI}
@@ -143,8 +146,8 @@ func (h *http1) describeResponse(call httpCall, response *http.Response, body []
 
 	switch {
 	case reported == 0:
-		text := fmt.Sprint(response.StatusCode, " ", bodyText(call.request, body))
-		return &Message{Text: strings.TrimSpace(text), Request: call.message, Amends: amends}
+		text := fmt.Sprint(response.StatusCode, " ", responseText(call.request, body))
+		return &Message{Text: strings.TrimSpace(text), Status: response.StatusCode, Request: call.message, Amends: amends}
 	case len(events) > reported:
 		return &Message{Text: bodyText(call.request, bytes.Join(events[reported:], []byte(" ")))}
 	}

@@ -25,11 +25,14 @@ func httpConversation() conversation {
 		server([]byte("HTTP/1.1 100 Continue\r\n\r\n"), withBody("HTTP/1.1 412 Precondition Failed\r\nContent-Encoding: gzip", zipped.String())),
 		client([]byte("HEAD /kv/job HTTP/1.1\r\n\r\nDELETE /kv/job HTTP/1.1\r\n\r\n")),
 		server([]byte("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n")),
+		client([]byte("PUT /c/job?comp=lease HTTP/1.1\r\nX-Ms-Lease-Action: acquire\r\nX-Ms-Lease-Duration: 15\r\nX-Ms-Version: 2\r\n\r\n")),
+		server(withBody("HTTP/1.1 201 Created", "")),
 		client([]byte("GET /kv/job HTTP/1.0\r\n\r\n")),
 		server([]byte("HTTP/1.0 404 Not Found\r\n\r\nno such key")),
 	}, `PUT /kv/job?acquire=1 If-None-Match: * {"owner":1} -> 412 taken
 HEAD /kv/job -> 200
 DELETE /kv/job -> 204
+PUT /c/job?comp=lease x-ms-lease-action: acquire x-ms-lease-duration: 15 -> 201
 GET /kv/job -> 404 no such key`}
 }
 
@@ -40,11 +43,18 @@ func gatewayConversation() conversation {
 		server(withBody("HTTP/1.1 200 OK", "{}")),
 		client(withBody("POST /v3/lease/grant HTTP/1.1", `{"TTL": 2}`)),
 		server([]byte(chunkedHead), httpChunk("{"+header+","), httpChunk(`"ID":"5"}`), []byte("0\r\nGrpc-Trailer: x\r\n\r\n")),
+		client(withBody("POST /v3/kv/txn HTTP/1.1", `{"compare": [{"key": "am9i", "result": "EQUAL", "target": "CREATE", "create_revision": 0}],
+			"success": [{"request_put": {"key": "am9i", "value": "bWU=", "lease": 25}}], "failure": [{"requestRange": {"key": "am9i"}}]}`)),
+		server(withBody("HTTP/1.1 200 OK", "{"+header+`,"responses":[{"response_range":{"kvs":[{"key":"am9i","value":"eW91"}]}}]}`)),
+		client(withBody("POST /v3/kv/txn HTTP/1.1", `{"unknown": {"key": "am9i"}}`)),
+		server(withBody("HTTP/1.1 400 Bad Request", `{"error":"invalid"}`)),
 		client(withBody("POST /v3/watch HTTP/1.1", `{"create_request": {"key": "am9i"}}`)),
 		server([]byte(chunkedHead), httpChunk(`{"created":true}`+"\n")),
 		server(httpChunk(`{"type":"DELETE","key":"am9i"}` + "\n")),
 	}, `POST /v3/auth/authenticate {setup} -> 200 {}
 POST /v3/lease/grant {"TTL":2} {2s} -> 200 {"revision":"7","ID":"5"}
+POST /v3/kv/txn if create(job) = 0 then [Put job me with lease 25] else [Range job] -> 200 false at revision 7, [job = you]
+POST /v3/kv/txn {"unknown":{"key":"job"}} -> 400 {"error":"invalid"}
 POST /v3/watch {"create_request":{"key":"job"}} -> 200 {"created":true}
 {"type":"DELETE","key":"job"}`}
 }
@@ -76,7 +86,7 @@ func TestResponseCountsFromItsHead(t *testing.T) {
 	d := NewDecoder(&Scripts{})
 	request := d.Decode(true, []byte("GET /job HTTP/1.1\r\n\r\n"))[0].Message
 	head := d.Decode(false, []byte("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\n"))[0].Message
-	if head == nil || head.Request != request || head.Amends {
+	if head == nil || head.Request != request || head.Amends || head.Status != 200 {
 		t.Errorf("got %+v", head)
 	}
 }

@@ -32,6 +32,7 @@ const (
 type Message struct {
 	Text    string
 	Kind    Kind
+	Status  int      // of a response over HTTP, or 0
 	Keys    []string // that a request to Redis names
 	Scripts []Script
 	TTL     time.Duration // the lease or session that a request asks for, or 0

@@ -1,10 +1,12 @@
 // Command gateway is a lock over etcd's JSON API, for lockcheck-live test. Its bug is that it
-// reads the key, and then writes it without a condition.
+// reads the key, and then writes it without a condition. With -txn the write has one, and the
+// bug is that it relies on the lock for ever.
 package main
 
 import (
 	"bufio"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"log"
 	"net"
@@ -39,20 +41,46 @@ func check(err error) {
 	}
 }
 
+func acquireByTxn(key []byte, ttl time.Duration) (lease any) {
+	for ; ; time.Sleep(ttl / 20) {
+		lease = post("lease/grant", object{"TTL": int(ttl.Seconds())})["ID"]
+		txn := object{
+			"compare": []object{{"key": key, "result": "EQUAL", "target": "CREATE", "create_revision": 0}},
+			"success": []object{{"request_put": object{"key": key, "lease": lease}}},
+		}
+		if post("kv/txn", txn)["succeeded"] == true {
+			fmt.Println("acquired")
+			return lease
+		}
+	}
+}
+
+func acquireByPut(key []byte, ttl time.Duration) (lease any) {
+	for post("kv/range", object{"key": key})["kvs"] != nil {
+		time.Sleep(ttl / 20)
+	}
+	until := time.Now().Add(ttl)
+	lease = post("lease/grant", object{"TTL": int(ttl.Seconds())})["ID"]
+	post("kv/put", object{"key": key, "lease": lease})
+	fmt.Printf("acquired until=%d\n", until.UnixMilli())
+	return lease
+}
+
 func main() {
+	usesTxn := flag.Bool("txn", false, "acquire in a transaction")
+	flag.Parse()
+	acquire := acquireByPut
+	if *usesTxn {
+		acquire = acquireByTxn
+	}
+
 	ttl, err := time.ParseDuration(os.Getenv("LOCK_TTL_MS") + "ms")
 	check(err)
 	key, lines := []byte(os.Getenv("LOCK_NAME")), bufio.NewScanner(os.Stdin)
 
 	fmt.Println("ready")
 	lines.Scan()
-	for post("kv/range", object{"key": key})["kvs"] != nil {
-		time.Sleep(ttl / 20)
-	}
-	until := time.Now().Add(ttl)
-	lease := post("lease/grant", object{"TTL": int(ttl.Seconds())})["ID"]
-	post("kv/put", object{"key": key, "lease": lease})
-	fmt.Printf("acquired until=%d\n", until.UnixMilli())
+	lease := acquire(key, ttl)
 	lines.Scan()
 	post("lease/revoke", object{"ID": lease})
 	fmt.Println("released")
