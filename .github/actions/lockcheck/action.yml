@@ -18,7 +18,7 @@ inputs:
     default: ""
 outputs:
   sarif:
-    description: The file with the results as SARIF, for an upload to code scanning; empty if no check ran
+    description: The file with the results as SARIF, for an upload to code scanning, which needs write permission for security-events; empty if no check ran
     value: ${{ steps.compare.outputs.sarif }}
   junit:
     description: The file with the results as JUnit XML; empty if no check ran

@@ -19,7 +19,7 @@ gh() { while [ "$1" != --body-file ]; do shift; done; cat "$2"; }
 curl() { while [ "$1" != --data-urlencode ]; do shift; done; cat "${2#body@}"; }
 `
 
-// The guide's steps for GitHub and GitLab post the table of a gate that fails.
+// The guide's steps for GitHub and GitLab pass as printed, and also post the table of a gate that fails.
 func TestGuideCommentsOnAPullRequest(t *testing.T) {
 	if _, err := exec.LookPath("sh"); err != nil {
 		t.Skip("needs sh")
@@ -58,13 +58,32 @@ func TestGuideCommentsOnAPullRequest(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	gate := append([]string{"compare", values["protocols"]}, strings.Fields(values["args"])...)
-	if got := clitest.Run(t, gate...); got.Exit != cli.ExitUnsafe {
-		t.Fatalf("the gate does not fail: %+v", got)
-	}
-	for _, key := range []string{"run", "after_script"} {
-		if comment := posted(key); !strings.Contains(comment, "| ttl | ttl-fencing |") {
-			t.Errorf("%s does not post the table:\n%s", key, comment)
+	for args, exit := range map[string]cli.Exit{
+		values["args"]: cli.ExitOK,
+		strings.Replace(values["args"], "--expect any", "", 1): cli.ExitUnsafe,
+	} {
+		if got := clitest.Run(t, append([]string{"compare", values["protocols"]}, strings.Fields(args)...)...); got.Exit != exit {
+			t.Fatalf("%s: got %+v, want the exit status %d", args, got, exit)
 		}
+		for _, key := range []string{"run", "after_script"} {
+			if comment := posted(key); !strings.Contains(comment, "| ttl | ttl-fencing |") {
+				t.Errorf("%s: %s does not post the table:\n%s", args, key, comment)
+			}
+		}
+		if err := os.Remove("lockcheck.md"); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// The printed job has only the permission to read, which turns off all others.
+func TestGuideNamesThePermissionOfTheSARIFUpload(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/guides/compare-in-ci.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	upload := regexp.MustCompile(`(?m)^.*outputs\.sarif.*$`).Find(page)
+	if !strings.Contains(string(upload), "`security-events: write`") {
+		t.Errorf("the upload lacks its permission: %s", upload)
 	}
 }
