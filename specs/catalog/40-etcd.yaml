@@ -232,5 +232,10 @@ notes:
 versions: etcd from 3.5.13
 verdict: unsafe
 token: Use the create revision of $ETCD_LOCK_KEY as the token, not ETCD_LOCK_REV.
+conditions:
+  - faults: [crash]
+    unless-fault: renewal-stops
+    assumes: the command dies with etcdctl, whose kill alone leaves it running
+    text: To drop this assumption, use --faults renewal-stops.
 repairs:
   - {params: {guard: reject-lower, token: counter}, title: "use the create revision from `etcdctl get $ETCD_LOCK_KEY -w fields` as the token, and let storage reject stale tokens"}
