@@ -128,6 +128,18 @@ var redlockFormulas = []formula{
 // oldest is the age that renewed keys can reach without a fault, if the interval counts from the replies.
 func oldest(s seconds) int64 { return s["max-wait"] + s["renew"] + s["travel"] }
 
+// The parameters of a loop around node-redlock's extend, without retries, and of its using.
+const (
+	refusing = "check=none late-renewal=refused"
+	using    = refusing + " validity-from=first-attempt renew-from=request"
+)
+
+func validity(s seconds) int64 { return s["ttl"] - s["margin"] }
+
+// latestFirstRenewal is the time from the first attempt of using until it renews: when that is due,
+// or else as soon as it has the lock.
+func latestFirstRenewal(s seconds) int64 { return max(s["renew"], s["retry-time"]+s["max-wait"]) }
+
 // TestRedlockRenewalFormulas says when a job that may take any time is unsafe under a watchdog.
 func TestRedlockRenewalFormulas(t *testing.T) {
 	name := func(f formula) string { return f.params + " " + f.faults }
@@ -160,6 +172,24 @@ var redlockRenewalFormulas = []formula{
 		func(s seconds) bool { return 99*s["max-pause"] >= 90*s["ttl"]-110*s["renew"] }},
 	{"", "renew-from=request", "pause=1", "", "ttl=5..6 max-wait=0..1 renew=2..3 max-pause=0..5", false,
 		func(s seconds) bool { return s["renew"]+s["max-pause"] >= s["ttl"] }},
+	// A client that refuses late renewals has only its validity, which its retries may have used up.
+	{"", refusing, "none", "", "ttl=6..7 margin=1..2 max-wait=0..1 renew=3..6", false,
+		func(s seconds) bool { return s["max-wait"]+s["renew"] >= validity(s) }},
+	{"", refusing, "pause=1", "", "ttl=6..7 margin=1..2 max-wait=0..1 travel=0..1 renew=1..2 max-pause=0..5", false,
+		func(s seconds) bool { return oldest(s)+s["max-pause"] >= validity(s) }},
+	{"", refusing, "loss=1", "", "ttl=7..8 margin=1..2 max-wait=0..1 renew=1..4", false,
+		func(s seconds) bool { return 2*oldest(s) >= validity(s) }},
+	{"", refusing + " validity-from=first-attempt", "pause=1", "", "ttl=7..8 margin=1..1 max-wait=0..1 renew=1..2 retry-time=0..2 max-pause=0..5", false,
+		func(s seconds) bool { return s["retry-time"]+oldest(s)+s["max-pause"] >= validity(s) }},
+	{"", using, "none", "", "ttl=6..7 margin=1..2 max-wait=0..1 renew=2..3 retry-time=2..6", false,
+		func(s seconds) bool { return latestFirstRenewal(s) >= validity(s) }},
+	{"", using, "pause=1", "", "ttl=7..7 margin=1..2 max-wait=0..1 renew=2..3 retry-time=0..3 max-pause=0..4", false,
+		func(s seconds) bool { return latestFirstRenewal(s)+s["max-pause"] >= validity(s) }},
+	{"", using, "freeze=1", "", "ttl=7..7 margin=1..2 max-wait=0..0 renew=2..3 retry-time=2..3 max-pause=1..4", false,
+		func(s seconds) bool { return latestFirstRenewal(s)+s["max-pause"] >= validity(s) }},
+	{"", using + " retries=unlimited job-time=1s", "none", "", "ttl=5..6 margin=1..1 max-wait=0..1 renew=1..2 job-time=3..7", false,
+		func(s seconds) bool { return s["max-wait"]+s["job-time"] >= s["ttl"] }},
+	{"", using + " retries=unlimited check=final watch-validity=on", "none", "", "ttl=5..6 margin=1..2 renew=1..2", false, never},
 	{"", "extend=reacquire", "pause=1", "", "ttl=5..6 max-wait=0..1 renew=1..2 max-pause=0..5", false,
 		func(s seconds) bool { return oldest(s)+s["max-pause"] >= s["ttl"] }},
 	// A job that ends before its first renewal has the rest of the lease for a pause.

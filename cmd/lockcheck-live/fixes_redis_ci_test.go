@@ -45,6 +45,12 @@ var redisFixes = []fixTrial{
 	{"redsync: TryLock", tryRedsync, []string{
 		"call TryLock in your own loop, so that each attempt has a new value",
 	}},
+	{"node-redlock: using", tryUsing, []string{
+		"stop the job on signal.aborted, and set retryCount to 10 instead of -1",
+		"stop the job on signal.aborted, set retryCount to 0, and retry in your own loop",
+		"stop the job on signal.aborted, and set automaticExtensionThreshold to two thirds of the lease",
+		"stop the job on signal.aborted, set automaticExtensionThreshold to two thirds of the lease and retryCount to 0, and retry in your own loop",
+	}},
 }
 
 // redisLock is one connection, which runs the printed scripts on the keys "lock" and "counter".

@@ -4,11 +4,12 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -72,6 +73,12 @@ func (n *redlockNodes) pass(d time.Duration) {
 	}
 }
 
+func (n *redlockNodes) deleteKeys() {
+	for node := range n.clients {
+		n.deleteKey(node)
+	}
+}
+
 func (n *redlockNodes) deleteKey(node int) {
 	noError(n.t, n.clients[node].Del(n.t.Context(), "lock").Err())
 }
@@ -98,23 +105,23 @@ func holdWithRedsync(n *redlockNodes) func() bool {
 	}
 }
 
-func nodeHolder(n *redlockNodes, mode string) *exec.Cmd {
+// startNodeHolder runs testdata/redlock/holder.mjs until the test ends, and returns its input and output.
+func startNodeHolder(n *redlockNodes, mode, settings string) (requests io.Writer, replies io.Reader) {
 	script := filepath.Join(n.t.TempDir(), "holder.mjs")
 	noError(n.t, os.WriteFile(script, []byte(readFile(n.t, "testdata/redlock", "holder.mjs")), 0o600))
 	noError(n.t, os.Symlink(filepath.Join(node(n.t), "node_modules"), filepath.Join(filepath.Dir(script), "node_modules")))
 
-	args := []string{script, mode, strconv.FormatInt(redlockLease.Milliseconds(), 10)}
+	args := []string{script, mode, strconv.FormatInt(redlockLease.Milliseconds(), 10), settings}
 	cmd := exec.CommandContext(n.t.Context(), "node", append(args, n.addrs...)...)
 	cmd.Stderr = os.Stderr
-	return cmd
+	requests, replies = must(cmd.StdinPipe())(n.t), must(cmd.StdoutPipe())(n.t)
+	noError(n.t, cmd.Start())
+	n.t.Cleanup(func() { _ = cmd.Wait() }) // the test's context has killed it
+	return requests, replies
 }
 
 func holdWithNodeRedlock(n *redlockNodes) func() bool {
-	cmd := nodeHolder(n, "extend")
-	requests, replies := must(cmd.StdinPipe())(n.t), must(cmd.StdoutPipe())(n.t)
-	noError(n.t, cmd.Start())
-	n.t.Cleanup(func() { _ = cmd.Wait() }) // the test's context has killed it
-
+	requests, replies := startNodeHolder(n, "extend", `{"retryCount": 0}`)
 	reply := func() (succeeded bool) {
 		must(fmt.Fscanln(replies, &succeeded))(n.t)
 		return succeeded
@@ -146,6 +153,39 @@ func isUnsafe(t *testing.T, product string, renew time.Duration, faults string) 
 		t.Fatalf("%s: exit status %d:\n%s", args, status, output)
 	}
 	return status == 1
+}
+
+// firstUnsafePause returns the figure below which a check with further flags calls a pause safe.
+func firstUnsafePause(t *testing.T, product string, renew time.Duration, flags string) time.Duration {
+	args := fmt.Sprintf("check %s --nodes 3 --ttl %v --renew %v --pause 1ms --json %s", product, redlockLease, renew, flags)
+	var result struct {
+		Margin struct {
+			FirstUnsafe string `json:"first_unsafe"`
+		}
+	}
+	noError(t, json.Unmarshal(must(exec.Command(program, strings.Fields(args)...).Output())(t), &result))
+	return must(time.ParseDuration(result.Margin.FirstUnsafe))(t)
+}
+
+func TestRedsyncLongestSafePause(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	t.Parallel()
+	const renew = 10 * time.Hour
+	// The servers' clocks also run by themselves, so this part of a slow call is left to the real one.
+	const realTime = 10 * time.Minute
+	n := startRedlockNodes(t, steppedRedis)
+	limit := firstUnsafePause(t, "redsync", renew, "")
+
+	for pause, loses := range map[time.Duration]bool{limit - time.Second: false, limit + 2*realTime: true} {
+		extend := n.holdBareMajority(holdWithRedsync)
+		extend()
+		n.pass(redlockWait - realTime + renew + pause)
+		extend()
+		n.pass(renew)
+		if got := n.rivalAcquires(); got != loses {
+			t.Errorf("a pause under %v is called safe; after one of %v, a rival acquires: %t", limit, pause, got)
+		}
+	}
 }
 
 func TestRedlockRenewalLimits(t *testing.T) {
@@ -217,7 +257,7 @@ func TestRedlockRenewalLimits(t *testing.T) {
 	}
 }
 
-// A SAFE states that each call returns in time. redsync's own timeout does not ensure that.
+// A SAFE states that each call returns in time. Neither redsync's own timeout nor a deadline alone ensures that.
 func TestRedsyncExtendWaitsForEveryNode(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	t.Parallel()
@@ -226,50 +266,57 @@ func TestRedsyncExtendWaitsForEveryNode(t *testing.T) {
 	noError(t, holder.TryLock())
 
 	link, _, _ := replicationLink(t, n.addrs[2])
-	link.Hold(true)
-	clients := []*redis.Client{n.clients[0], n.clients[1], patientClient(t, link.Addr())}
-	extend := func(ctx context.Context, option redsync.Option) <-chan bool {
+	extend := func(ctx context.Context, hung *redis.Client, options ...redsync.Option) <-chan bool {
+		clients := []*redis.Client{n.clients[0], n.clients[1], hung}
+		mutex := redsyncMutex(clients, append(options, redsync.WithValue(holder.Value()))...)
 		done := make(chan bool, 1)
 		go func() {
-			extended, _ := redsyncMutex(clients, redsync.WithValue(holder.Value()), option).ExtendContext(ctx)
+			extended, _ := mutex.ExtendContext(ctx)
 			done <- extended
 		}()
 		return done
 	}
+	// This client is go-redis's default, apart from the read timeout that would end its wait after seconds.
+	ignoresDeadlines := redis.NewClient(&redis.Options{Addr: link.Addr(), ReadTimeout: -1})
+	defer func() { _ = ignoresDeadlines.Close() }()
+	obeysDeadlines := patientClient(t, link.Addr())
+	noError(t, ignoresDeadlines.Ping(t.Context()).Err()) // so that its call need not connect first
+	link.Hold(true)
 
-	if !<-extend(t.Context(), redsync.WithFailFast(true)) {
+	deadline := func(d time.Duration) context.Context {
+		ctx, cancel := context.WithTimeout(t.Context(), d)
+		t.Cleanup(cancel)
+		return ctx
+	}
+	// A call that load has kept from starting before its deadline returns at once, so one is tried until it waits.
+	var withDeadline <-chan bool
+	await(t, func() bool {
+		ctx := deadline(200 * time.Millisecond)
+		withDeadline = extend(ctx, ignoresDeadlines)
+		<-ctx.Done()
+		await(t, func() bool {
+			pool := ignoresDeadlines.PoolStats()
+			return len(withDeadline) > 0 || pool.IdleConns < pool.TotalConns
+		})
+		return len(withDeadline) == 0
+	})
+	withTimeout := extend(t.Context(), obeysDeadlines, redsync.WithTimeoutFactor(float64(time.Millisecond)/float64(redlockLease)))
+
+	if !<-extend(t.Context(), obeysDeadlines, redsync.WithFailFast(true)) {
 		t.Error("WithFailFast fails although a majority answers")
 	}
-	waiting := extend(t.Context(), redsync.WithTimeoutFactor(float64(time.Millisecond)/float64(redlockLease)))
-	deadline, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
-	defer cancel()
-	<-extend(deadline, redsync.WithFailFast(false))
+	await(t, func() bool { return <-extend(deadline(500*time.Millisecond), obeysDeadlines) })
+
 	select {
-	case <-waiting:
-		t.Fatal("Extend has returned before all nodes have answered")
+	case <-withDeadline:
+		t.Fatal("a deadline has ended Extend without ContextTimeoutEnabled")
+	case <-withTimeout:
+		t.Fatal("redsync's own timeout has ended Extend")
 	default:
 	}
 	link.Hold(false)
-	if !<-waiting {
+	<-withDeadline
+	if !<-withTimeout {
 		t.Error("Extend fails after all nodes have answered")
-	}
-}
-
-// The catalogue gives this interval for --renew-from request.
-func TestNodeRedlockUsingCountsFromItsRequest(t *testing.T) {
-	effort.SkipBelow(t, effort.Extended)
-	t.Parallel()
-	output := must(nodeHolder(startRedlockNodes(t, plainRedis), "using").Output())(t)
-	interval := redlockLease*99/100 - 502*time.Millisecond
-	want := slices.Repeat([]string{strconv.FormatInt(interval.Milliseconds(), 10)}, 3)
-	if got := strings.Fields(string(output)); !slices.Equal(got, want) {
-		t.Errorf("got the intervals %v, want %v", got, want)
-	}
-
-	const rest = 1082 * time.Second // of the lease, rounded up from 1% and 502ms
-	for pause, want := range map[time.Duration]bool{rest - 2*time.Second: false, rest: true} {
-		if got := isUnsafe(t, "node-redlock", interval, fmt.Sprint("--renew-from request --pause ", pause)); got != want {
-			t.Errorf("a pause of %v is unsafe: %t", pause, got)
-		}
 	}
 }

@@ -150,7 +150,8 @@ func look(f code.File) string {
 var notInCode = []string{
 	"reads",                                                                                                                                         // fenced wherever storage compares tokens
 	"clients", "hold", "counter", "taken", "generators", "backwards", "ticks", "renewer-ends", "on-renewal-failure", "hold-count", "failed-release", // ttl
-	"straggler", "restart", "pauses", "check", "watch-validity", "value", "max-token", "renew-from", // redlock
+	"straggler", "restart", "pauses", "check", "watch-validity", "value", "max-token", // redlock
+	"renew-from", "late-renewal", "validity-from", "retries", // its watchdog
 	"hits", "interrupt", "lost", "parent", "wake-up", // zkqueue
 	"leader-check", "release", "wait", // etcd
 	"jeopardy", "new-master", "epoch", "clock", "health-check", // chubby

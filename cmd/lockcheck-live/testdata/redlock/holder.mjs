@@ -1,18 +1,21 @@
-// Holds the key "lock" with node-redlock. The arguments are a mode, the lease in ms and the nodes.
+// Holds the key "lock" with node-redlock. The arguments are a mode, the lease in ms, the library's
+// settings as JSON, and the nodes.
 //
 //   extend  extends the lock for each line of input, and prints whether that succeeded
-//   using   prints the time in ms from each of three requests to the next renewal of using()
+//   using   runs an endless job in using(), on a simulated clock. Each line of input advances that by
+//           so many ms. It then prints the job's state, and the time in ms until the library's timer.
 import { once } from "node:events";
 import { createInterface } from "node:readline";
+import { setImmediate } from "node:timers/promises";
 import { Redis } from "ioredis";
 // @ts-expect-error The package does not export its types.
 import Redlock from "redlock";
 
-const [mode, leaseText, ...addresses] = process.argv.slice(2);
+const [mode, leaseText, settings, ...addresses] = process.argv.slice(2);
 const lease = Number(leaseText);
 const nodes = addresses.map((address) => new Redis(`redis://${address}`));
 await Promise.all(nodes.map((node) => once(node, "ready")));
-const redlock = new Redlock(nodes, { retryCount: 0 });
+const redlock = new Redlock(nodes, JSON.parse(settings));
 
 async function extendOnRequest() {
   let lock = await redlock.acquire(["lock"], lease);
@@ -27,29 +30,61 @@ async function extendOnRequest() {
   }
 }
 
-// The clock is simulated. Each reply takes a second, and the timer of a renewal fires at once.
-async function printIntervals() {
-  let now = 0;
-  let requested = 0;
-  Date.now = () => now;
+/** Returns a function that waits until no script is in flight. */
+function watchScripts() {
+  let inFlight = 0;
   for (const node of nodes) {
-    const evalsha = node.evalsha.bind(node);
-    /** @param {Parameters<typeof evalsha>} args */
-    const slowly = (...args) => evalsha(...args).finally(() => (now = requested + 1000));
-    Object.assign(node, { evalsha: slowly });
+    for (const command of /** @type {const} */ (["eval", "evalsha"])) {
+      const send = node[command].bind(node);
+      /** @param {Parameters<typeof send>} args */
+      const counted = (...args) => {
+        inFlight++;
+        return send(...args).finally(() => inFlight--);
+      };
+      Object.assign(node, { [command]: counted });
+    }
   }
-
-  let left = 3;
-  /** @param {() => void} renew @param {number} delay */
-  function fireAtOnce(renew, delay) {
-    console.log(now + delay - requested);
-    if (--left === 0) process.exit(0);
-    requested = now += delay;
-    renew();
-  }
-  Object.assign(globalThis, { setTimeout: fireAtOnce });
-  await redlock.using(["lock"], lease, () => new Promise(() => {}));
+  return async () => {
+    do await setImmediate();
+    while (inFlight > 0);
+  };
 }
 
-await (mode === "using" ? printIntervals() : extendOnRequest());
+async function useOnSimulatedClock() {
+  let now = 0;
+  /** @type {{due: number, fire: () => void} | undefined} The library has one at a time. */
+  let timer;
+  /** @param {() => void} fire @param {number} delay */
+  const setTimeout = (fire, delay) => (timer = { due: now + Math.max(0, delay), fire });
+  Object.assign(globalThis, { setTimeout });
+  Date.now = () => now;
+  Math.random = () => 0.9999; // the longest sleep between attempts
+  const responses = watchScripts();
+
+  let state = "waiting";
+  /** @param {AbortSignal} signal */
+  function job(signal) {
+    state = "working";
+    signal.addEventListener("abort", () => (state = "aborted"));
+    return new Promise(() => {});
+  }
+  redlock.using(["lock"], lease, job).catch(() => (state = "gave-up"));
+
+  async function report() {
+    await responses();
+    console.log(state, timer ? timer.due - now : -1);
+  }
+  await report();
+  for await (const line of createInterface({ input: process.stdin })) {
+    now += Number(line);
+    if (timer && timer.due <= now) {
+      const { fire } = timer;
+      timer = undefined;
+      fire();
+    }
+    await report();
+  }
+}
+
+await (mode === "using" ? useOnSimulatedClock() : extendOnRequest());
 process.exit(0);
