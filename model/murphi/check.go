@@ -69,6 +69,9 @@ func checkPresets(m *syntax.Model, r *diag.Reporter) {
 	for _, x := range m.Head.Exemptions {
 		check(x, "not-applicable", x.Unless)
 	}
+	for _, proviso := range m.Head.Provisos {
+		check(proviso, "assumption", proviso.Params)
+	}
 	for _, restriction := range m.Head.Restrictions {
 		check(restriction, "restriction", restriction.Params)
 	}

@@ -184,6 +184,7 @@ func Configure(m *syntax.Model, cfg Config) (Settings, syntax.Diagnostics) {
 	params := c.withVariant(cfg)
 	c.setParams(params)
 	if !c.diags.HasErrors() {
+		c.dropAssumptions()
 		params = c.applyFormulas(params)
 		c.removeUnset(params)
 		c.setDurations(params)

@@ -10,7 +10,7 @@ restricted-by:
   - {params: {lock-delay: hold}, text: the lock-delay outlasts every pause, untimed: true}
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
 caveats:
-  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+  - {kind: assumed, faults: [reap], when: {guard: none}, unless: {lock-delay: absent}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 conditions:
   - {faults: [restart, failover], assumes: the service keeps its data}
 verdict: unsafe
@@ -70,7 +70,7 @@ products: ["Chubby with a lock-delay and no sequencers"]
 params: {renewal: checked, lock-delay: messages}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 caveats:
-  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+  - {kind: assumed, faults: [reap], when: {guard: none}, unless: {lock-delay: absent}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: unsafe
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
@@ -86,7 +86,7 @@ params: {renewal: checked, lock-delay: hold}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 restriction: the lock-delay outlasts every pause
 caveats:
-  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+  - {kind: assumed, faults: [reap], when: {guard: none}, unless: {lock-delay: absent}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: safe
 assumes: {that: the lock-delay outlasts every delayed message, untimed: true}
 repairs:
@@ -107,7 +107,7 @@ durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 faults: "delay,loss,crash"
 restriction: the lock-delay outlasts every message
 caveats:
-  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+  - {kind: assumed, faults: [reap], when: {guard: none}, unless: {lock-delay: absent}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: safe
 assumes: {that: the lock-delay outlasts every delayed message, untimed: true, is-restriction: true}
 repairs:
@@ -139,7 +139,7 @@ not-applicable:
   clock-jump: {reason: the server's expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
 not-modelled: [stale-leader]
 caveats:
-  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+  - {kind: assumed, faults: [reap], when: {guard: none}, unless: {lock-delay: absent}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 conditions:
   - when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
     assumes: the token is the ModifyIndex of the key while it has your session, not its LockIndex
