@@ -73,28 +73,32 @@ func (o Option) Names() []string { return slices.Concat([]string{o.Name}, o.Also
 //go:embed options.yaml
 var optionsText string
 
-var optionsByEntry = sync.OnceValue(func() map[string][]Option {
-	var groups []struct {
-		Entries, Sections []string
-		Options           []Option
-	}
+// An optionGroup holds the settings of some products.
+type optionGroup struct {
+	Entries, Sections []string
+	Options           []Option
+	Watchdog          *Watchdog
+}
+
+var optionsByEntry = sync.OnceValue(func() map[string]optionGroup {
+	var groups []optionGroup
 	if err := strict(optionsText).Decode(&groups); err != nil {
 		panic(yamlError("options.yaml", err)) // embedded, so any test finds this
 	}
-	all := map[string][]Option{}
+	all := map[string]optionGroup{}
 	for _, g := range groups {
 		for i := range g.Options {
 			g.Options[i].Sections = g.Sections
 		}
 		for _, name := range g.Entries {
-			all[name] = g.Options
+			all[name] = g
 		}
 	}
 	return all
 })
 
 // Options returns the product's own options. The caller must not modify them.
-func (e Entry) Options() []Option { return optionsByEntry()[e.Name] }
+func (e Entry) Options() []Option { return optionsByEntry()[e.Name].Options }
 
 // A CountedList is a list in a deployed file, such as Patroni's etcd3.hosts.
 type CountedList struct {

@@ -30,6 +30,7 @@ type Vocabulary struct {
 	roles             map[string]string // of the durations, by flag
 	defaults          map[string]string // of the flags
 	shared            map[string]string // what --ttl and --job-time set, unless they are the model's own
+	watchdog          *specs.Watchdog
 	usersModel        bool
 	product           string // the name of the catalogue entry, which chooses the lock calls
 }
@@ -37,6 +38,7 @@ type Vocabulary struct {
 // Of returns the vocabulary of a model and its catalogue entry, which may be empty.
 func Of(m *syntax.Model, e specs.Entry) Vocabulary {
 	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: durationRoles(m), defaults: map[string]string{}, usersModel: e.Name == "", product: e.Name}
+	v.watchdog = e.Watchdog()
 	if v.usersModel {
 		v.own = paramsAndRates(m)
 	}
@@ -159,6 +161,9 @@ func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
 		if other := s.assign(flags, origin, false); other != "" {
 			return nil, &Error{name, origin + " conflicts with " + other}
 		}
+	}
+	if err := s.requireRetryTime(); err != nil {
+		return nil, err
 	}
 	return s, nil
 }
