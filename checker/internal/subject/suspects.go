@@ -1,7 +1,10 @@
 package subject
 
 import (
+	"slices"
+
 	"lockcheck/model/murphi"
+	"lockcheck/specs"
 )
 
 // A Suspect is a flag of the request that may have introduced a violation.
@@ -26,7 +29,7 @@ func SuspectsOf(config *Config) (all []Suspect) {
 
 		// For example, --hold overruns drops the assumption that the work ends within the lease.
 		dropsAssumption := config.Entry.Assumes.Unless[flag] == value && !config.IsRepair(flag, standard)
-		if !dropsAssumption {
+		if !dropsAssumption && !isPlainWatchdog(config, flag, value) {
 			all = append(all, Suspect{Name: flag, Flag: "--" + flag + " " + value, Undo: map[string]string{flag: standard}})
 		}
 	}
@@ -40,4 +43,12 @@ func SuspectFlags(p *Config) (flags []string) {
 		flags = append(flags, s.Flag)
 	}
 	return flags
+}
+
+// isPlainWatchdog reports whether a value turns on renewals that no repair would do otherwise.
+// Without them, the check would pass only by assuming a short job.
+func isPlainWatchdog(config *Config, flag, value string) bool {
+	instead, _ := config.Entry.Assumes.InsteadFor(map[string]string{flag: value})
+	setsFlag := func(r specs.Repair) bool { return r.Params[flag] != "" }
+	return instead != "" && !slices.ContainsFunc(config.Repairs(), setsFlag)
 }
