@@ -33,10 +33,10 @@ type Caveat struct {
 	// UnlessFault limits it to checks without this kind of fault.
 	UnlessFault string `yaml:"unless-fault"`
 
-	// Below limits it to timed checks in which these durations are shorter, and Given further
-	// to those that give, or do not give, these flags. [Entry.CaveatsFor] omits such a caveat.
+	// Below limits it to timed checks in which these durations are shorter. [Entry.CaveatsFor] omits such a caveat.
 	Below map[string]time.Duration `yaml:"below"`
-	Given map[string]bool          `yaml:"given"`
+	// Given limits such a caveat, or a condition, to the checks that give, or do not give, these flags.
+	Given map[string]bool `yaml:"given"`
 
 	// Selected limits it to requests that name this property. [Entry.CaveatsFor] ignores that.
 	Selected string `yaml:"selected"`

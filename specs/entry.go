@@ -215,14 +215,15 @@ type Assumption struct {
 	Instead []Caveat `yaml:"instead"`
 }
 
-// InsteadFor returns the clause that replaces That in a check with these parameters, or "".
-func (a Assumption) InsteadFor(params map[string]string) string {
+// InsteadFor returns the clause that replaces That in a check with these parameters, if one does.
+// An empty clause says that nothing is assumed.
+func (a Assumption) InsteadFor(params map[string]string) (clause string, isReplaced bool) {
 	for _, instead := range a.Instead {
 		if hasAll(params, instead.When) {
-			return instead.Assumes
+			return instead.Assumes, true
 		}
 	}
-	return ""
+	return "", false
 }
 
 // Applies reports whether a check with these parameters makes the assumption.

@@ -13,7 +13,7 @@ conditions:
 verdict: unsafe
 recipe: row-lease
 language: python
-assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
+assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true, instead: [{when: {expiry: never}}]}
 token: Increment an attempt number in the acquiring UPDATE, read it in that transaction, and never delete the row.
 repairs:
   - {params: {guard: in-store}, title: "give each grant a new locked_by. Start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE)"}
@@ -56,7 +56,7 @@ params: {guard: plain-check}
 durations: {lock-at-most-for: 30s}
 faults: "pause,delay,crash"
 verdict: unsafe
-assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
+assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true, instead: [{when: {expiry: never}}]}
 repairs:
   - {params: {guard: in-store}, title: "add FOR SHARE (MariaDB: LOCK IN SHARE MODE) to the check"}
 ---

@@ -13,7 +13,7 @@ not-applicable:
 verdict: unsafe
 notes:
   - Unlike the exclusive locks, this checks mutual-exclusion by default. To compare it with them, pass --property mutual-exclusion.
-assumes: {that: the work finishes within the lease, untimed: true}
+assumes: {that: the work finishes within the lease, untimed: true, instead: [{when: {expiry: never}}]}
 repairs:
   - {params: {expiry: lease}, title: give each permit a lease that ends with its release}
   - {params: {expiry: never}, title: do not let permits expire}

@@ -121,6 +121,11 @@ func (c check) hasShortDurations(caveat specs.Caveat) bool {
 			return false
 		}
 	}
+	return c.givesFlagsOf(caveat)
+}
+
+// givesFlagsOf reports whether the request meets [specs.Caveat.Given].
+func (c check) givesFlagsOf(caveat specs.Caveat) bool {
 	for flag, given := range caveat.Given {
 		if c.Given(flag) != given {
 			return false
@@ -142,8 +147,11 @@ func (c check) mainAssumption() report.CaveatList {
 		return nil
 	}
 
-	if instead := assumes.InsteadFor(c.Settings.Params); instead != "" {
+	switch instead, isReplaced := assumes.InsteadFor(c.Settings.Params); {
+	case instead != "":
 		return report.CaveatList{report.Assumption(report.CaveatAssumed, instead, "")}
+	case isReplaced:
+		return nil
 	}
 
 	caveat := caveatOf(assumes)

@@ -147,11 +147,15 @@ func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 func Ignored(config *subject.Config) report.CaveatList { return check{config}.ignored() }
 
 // UseDurations records that the verdict of an untimed check is about its durations too. It removes
-// the caveats that call those durations ignored, and reports whether the request had any such.
+// the caveats that call those, or a parameter of the timed model, ignored, and reports whether the request had any such.
 func UseDurations(untimed *subject.Config, r *report.Report) bool {
 	withDurations := check{new(*untimed)}
-	for _, d := range relevance.UsedDurations(untimed) {
-		withDurations.Used = append(slices.Clip(withDurations.Used), d.Flag)
+	timed := new(*untimed)
+	timed.Request.Timed = true
+	for _, setting := range relevance.Settings(timed) {
+		if setting.Matters(timed) {
+			withDurations.Used = append(slices.Clip(withDurations.Used), setting.Flag)
+		}
 	}
 	stillIgnored := withDurations.ignored()
 	outdated := slices.DeleteFunc(Ignored(untimed), func(c report.Caveat) bool { return slices.Contains(stillIgnored, c) })

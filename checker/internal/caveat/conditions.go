@@ -73,7 +73,7 @@ func asConditions(caveats report.CaveatList) (all []report.Condition) {
 func (c check) catalogueConditions() (all report.CaveatList) {
 	hasOwnToken := slices.ContainsFunc(c.assumptions(), func(caveat report.Caveat) bool { return caveat.About == report.AboutToken })
 	for _, condition := range c.Entry.ConditionsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Request.Timed) {
-		if condition.NamesToken && hasOwnToken {
+		if condition.NamesToken && hasOwnToken || !c.givesFlagsOf(condition) {
 			continue
 		}
 		all = append(all, report.Assumption(report.CaveatPrecondition, condition.Assumes, condition.Text))

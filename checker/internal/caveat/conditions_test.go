@@ -186,3 +186,35 @@ func TestSafePartOfAUsersModelHasItsOwnConditions(t *testing.T) {
 		t.Errorf("got %v", r.Conditions())
 	}
 }
+
+func TestConditionsFollowTheSettings(t *testing.T) {
+	for _, c := range []struct {
+		name, faults string
+		params       flags
+		word         string
+		isStated     bool
+	}{
+		{"node-redlock", "none", flags{"nodes": "1", "renew": "2s"}, "retryCount", true},
+		{"node-redlock", "none", flags{"nodes": "1", "renew": "2s", "retry-time": "1s"}, "retryCount", false},
+		{"node-redlock", "none", flags{"nodes": "1"}, "retryCount", false},
+		{"row-lease", "none", nil, "within the lease", true},
+		{"row-lease", "none", flags{"expiry": "never"}, "within the lease", false},
+		{"consul-go", "none", flags{"renewal": "off"}, "the work finishes within the lease", true},
+		{"etcdctl", "crash", nil, "dies with etcdctl", true},
+		{"etcdctl", "none", nil, "dies with etcdctl", false},
+		{"etcdctl", "crash,renewal-stops", flags{"guard": "reject-lower"}, "dies with etcdctl", false},
+	} {
+		r := checkLibrary(t, c.name, request.Request{Faults: c.faults, Params: c.params})
+		if got := conditionsAbout(r, c.word); r.Result.Verdict != checker.Safe || (got != nil) != c.isStated {
+			t.Errorf("%s with %v and the faults %s: got %v, with %q", c.name, c.params, c.faults, r.Result.Verdict, got)
+		}
+	}
+}
+
+func TestAParameterOfTheCheckedDurationsIsNotIgnored(t *testing.T) {
+	params := flags{"nodes": "1", "renew": "2s", "renew-from": "request", "retries": "unlimited", "job-time": "1s", "reads": "fenced"}
+	r := checkLibrary(t, "node-redlock", request.Request{Faults: "none", Params: params})
+	if ignored := r.CaveatList.Of(report.CaveatIgnored).Texts(); len(ignored) != 1 || !strings.HasPrefix(ignored[0], "--reads") {
+		t.Errorf("got %q, want only --reads", ignored)
+	}
+}
