@@ -23,6 +23,7 @@ import (
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
 )
 
 // A Meaning is what a request asks of one lock, once its defaults and shorthands are applied.
@@ -161,12 +162,23 @@ func (rs *resolver) dropInapplicable(set *murphi.FaultSet) {
 	})
 }
 
+// productHint names the product that is a protocol's own client, as consul-go is, or returns "".
+// A product's parameters are only defaults.
+func productHint(protocol specs.Entry) string {
+	entries, _ := specs.Entries() // the protocol is one of them
+	i := slices.IndexFunc(entries, func(e specs.Entry) bool { return e.Base == protocol.Name && strings.HasPrefix(e.Name, protocol.Name) })
+	if i < 0 {
+		return ""
+	}
+	return "; to change that, check the product " + entries[i].Name
+}
+
 // params merges the requested parameters and durations with the catalogue's.
 func (rs *resolver) params() (map[string]string, error) {
 	entry, given := rs.lock.Facts(), rs.req.Params
 	for _, flag := range slices.Sorted(maps.Keys(given)) {
 		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !rs.config().IsRepair(flag, given[flag]) {
-			err := fmt.Errorf("--%s %s contradicts %s, which means --%s %s", flag, phrase.Quote(given[flag]), rs.lock.Name, flag, fixed)
+			err := fmt.Errorf("--%s %s contradicts %s, which means --%s %s%s", flag, phrase.Quote(given[flag]), rs.lock.Name, flag, fixed, productHint(entry))
 			return nil, request.Invalid(flag, given[flag], err)
 		}
 	}
