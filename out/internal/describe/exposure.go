@@ -184,7 +184,11 @@ func extraClientRisk(r *report.Report) Risk {
 // faultRisks returns a risk for each fault outside the check that does harm.
 func faultRisks(r *report.Report) (risks []Risk) {
 	e := r.Exposure
-	harmful := slices.Concat(breaking(e.Faults), report.WithOutcome(e.Faults, report.Minor))
+	broken := breaking(e.Faults)
+	if isTimedSafe(r) { // it names every fault
+		broken = byProminence(report.WithOutcome(e.Faults, report.Breaks))
+	}
+	harmful := slices.Concat(broken, report.WithOutcome(e.Faults, report.Minor))
 	for _, fault := range harmful {
 		name := faultOf(r, fault.Kind).Short
 		if fault.From != "" {

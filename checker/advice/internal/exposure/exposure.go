@@ -36,6 +36,10 @@ func OfSafe(ctx context.Context, check *plan.Plan) (*report.Exposure, error) {
 		e.BothAct = t.bothAct(ctx)
 	}
 	e.Faults = append(t.otherFaults(ctx), t.unmodelled()...)
+	if check.Request.Timed {
+		t.tryLongJob(ctx, e.Faults)
+		e.Faults = append(e.Faults, t.immuneWithoutRules()...)
+	}
 	if check.Request.Prove {
 		t.clearHarmsOfOwnFaults(ctx, e.Faults)
 	}

@@ -1,0 +1,54 @@
+package exposure
+
+import (
+	"context"
+	"slices"
+
+	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/limits"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
+)
+
+// A timed SAFE names the harmless faults too. This file keeps that list true and complete.
+
+// tryLongJob corrects the effects that are harmless only because the check's default job takes no time.
+// For example, a partition ends a database session only after minutes.
+func (t *table) tryLongJob(ctx context.Context, effects []report.FaultEffect) {
+	if !caveat.AssumesJobTime(&t.check.Config) || report.WithOutcome(effects, report.Harmless) == nil {
+		return
+	}
+	length := murphi.TimeSpan.Text(limits.LongJobTime(t.check))
+	long, err := t.check.With(plan.Change{Task: "a long job", Durations: params{request.JobTimeFlag: length}})
+	if err != nil { // the model takes no --job-time
+		return
+	}
+
+	longJob := newTable(long, t.budget)
+	for i, effect := range effects {
+		if effect.Outcome != report.Harmless {
+			continue
+		}
+		if harm := longJob.search(ctx, scenario{fault: effect.Kind}).FaultEffect; harm.Outcome == report.Breaks {
+			harm.Kind = effect.Kind
+			harm.Flags += " --" + request.JobTimeFlag + " " + length
+			effects[i] = harm
+		}
+	}
+	t.recordBug(longJob.err)
+}
+
+// immuneWithoutRules returns the faults that cannot affect the lock, and that neither the model nor the request has.
+func (t *table) immuneWithoutRules() (immune []report.FaultEffect) {
+	for _, kind := range subject.FaultKinds(t.check.Model, t.check.Entry, t.check.Settings.Params) {
+		if !slices.Contains(t.check.Model.FaultKinds(), kind) && !slices.Contains(t.check.Immune, kind) {
+			effect := t.unfired(scenario{fault: kind}).FaultEffect
+			effect.Kind = kind
+			immune = append(immune, effect)
+		}
+	}
+	return immune
+}
