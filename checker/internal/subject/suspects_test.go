@@ -18,3 +18,12 @@ func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {
 		plantest.Equal(t, words, subject.SuspectFlags(&plantest.Plan(ttl, words).Config), want)
 	}
 }
+
+func TestAWatchdogIsASuspectOnlyIfARepairReplacesIt(t *testing.T) {
+	for _, c := range []struct{ lock, words, want string }{
+		{"redlock", "renewal=checked", "[]"},
+		{"ttl", "renewal=unchecked", "[--renewal unchecked]"},
+	} {
+		plantest.Equal(t, c.lock, subject.SuspectFlags(&plantest.Plan(plantest.Library(c.lock), c.words).Config), c.want)
+	}
+}

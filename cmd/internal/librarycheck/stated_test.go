@@ -134,11 +134,3 @@ func namesFault(text string, fault words.Fault) bool {
 	withSize := strings.TrimSuffix(fault.WithSize(""), " of ")
 	return strings.Contains(text, fault.Noun) || strings.Contains(text, fault.Plural) || strings.Contains(text, withSize)
 }
-
-func TestAProtocolNamesTheProductThatTakesAFlag(t *testing.T) {
-	for name, hint := range map[string]string{"consul": "; to change that, check a product such as consul-go", "chubby": ""} {
-		if got := clitest.Run(t, "check", name, "--renewal", "off"); got.Exit != cli.ExitUsage || !strings.HasSuffix(got.Err, "--renewal checked"+hint+"\n") {
-			t.Errorf("%s: got %+v", name, got)
-		}
-	}
-}

@@ -2,6 +2,7 @@ package resolve_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/checker/plan"
@@ -24,6 +25,16 @@ func TestParameterLiftsExemption(t *testing.T) {
 			if exempt := params == nil; listed != exempt || (err == nil) != exempt {
 				t.Errorf("%s with %v: %s listed %t, error %v", c.name, params, c.kind, listed, err)
 			}
+		}
+	}
+}
+
+func TestAProtocolThatRefusesAFlagNamesItsOwnClient(t *testing.T) {
+	for name, hint := range map[string]string{"consul": "; to change that, check the product consul-go", "ttl-watchdog": ""} {
+		target, _ := plan.Library(name)
+		_, err := target.Plan(request.Request{Params: map[string]string{"renewal": "off"}})
+		if err == nil || !strings.HasSuffix(err.Error(), "--renewal checked"+hint) {
+			t.Errorf("%s: got the error %v", name, err)
 		}
 	}
 }
