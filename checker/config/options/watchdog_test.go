@@ -86,6 +86,13 @@ func TestRetriesThatMayBeLonger(t *testing.T) {
 	)
 }
 
+func TestOnlyAValueIsASettingOfTheWatchdog(t *testing.T) {
+	for _, value := range []string{"{max: 3}", "null", ""} {
+		renewed("", usingCall, renewedFlags+noAlternatives).and("b.yaml", "redlock:\n  retryCount: "+value+"\n").check(t)
+	}
+	renewed("", usingCall+"redlockStats.retryCount();", renewedFlags+noAlternatives).check(t)
+}
+
 func TestThresholdAgainstTheCheckedInterval(t *testing.T) {
 	const name = "automaticExtensionThreshold"
 	const later = ", the lock is renewed later than checked, every "

@@ -35,8 +35,9 @@ function watchScripts() {
   let inFlight = 0;
   for (const node of nodes) {
     for (const command of /** @type {const} */ (["eval", "evalsha"])) {
+      /** @type {(...args: any[]) => Promise<unknown>} */
       const send = node[command].bind(node);
-      /** @param {Parameters<typeof send>} args */
+      /** @param {unknown[]} args */
       const counted = (...args) => {
         inFlight++;
         return send(...args).finally(() => inFlight--);
