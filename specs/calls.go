@@ -35,6 +35,8 @@ type Call struct {
 
 	Key KeyArgument `yaml:"key"` // a result shows it beside the lease
 
+	Arguments `yaml:",inline"`
+
 	// Leases lists the ways to give the lease. The first that a call uses counts.
 	Leases  []LeaseArgument `yaml:"leases"`
 	Missing MissingLease    `yaml:"missing"`
@@ -63,8 +65,6 @@ type Call struct {
 	// OtherReading is what a lease that is given by position means if the call does not match Owner.
 	OtherReading *OtherReading `yaml:"other-reading"`
 
-	// UniqueOption is an option that must differ between clients, or a second one acquires at once.
-	UniqueOption string `yaml:"unique-option"`
 	// Clients lists the call's libraries, if each accepts only one form of its options.
 	Clients []Client `yaml:"clients"`
 
@@ -88,7 +88,7 @@ type ArgumentSign struct {
 	Begins   string `yaml:"begins"`
 }
 
-// A KeyArgument says where a [Call] takes the lock's key. It is empty if the call takes none.
+// A KeyArgument says where a [Call] takes the lock's key, or where its CreatedBy do. It is empty if none does.
 type KeyArgument struct {
 	Name     string `yaml:"name"`     // of the parameter
 	Position int    `yaml:"position"` // as in [LeaseArgument]
@@ -115,6 +115,7 @@ type Client struct {
 	Owner   string      `yaml:"owner"` // as in [Call], for this library alone
 	Form    OptionsForm `yaml:"form"`
 	Example string      `yaml:"example"` // of that form
+	Types   []ValueType `yaml:"types"`   // replaces [LeaseArgument.Types] in a call of that form
 
 	// Since is the first version of which that is true, or "" for all.
 	Since   string   `yaml:"since"`
@@ -146,6 +147,8 @@ type LeaseArgument struct {
 	UnitFollows bool   `yaml:"unit-follows"` // the next argument is the unit
 	Truncates   bool   `yaml:"truncates"`    // the library rounds a duration down to Unit
 	ZeroIsNone  bool   `yaml:"zero-is-none"` // 0 and null mean the same as no lease
+	// Types lists those that the library reads as meant. It is empty if a compiler checks the type.
+	Types []ValueType `yaml:"types"`
 
 	// Listed makes the argument a setting called Name for every product, whatever the receiver
 	// is. Releases up to 0.13.0 read these, so suites have pins under that name.

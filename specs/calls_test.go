@@ -59,3 +59,31 @@ func checkOptionsOfCall(t *testing.T, call *Call, product string) {
 		t.Errorf("%v: renews is %q, but %s sets %v", call.Names, call.Renews, first.Name, first.Sets)
 	}
 }
+
+func TestArgumentsOfCallsAreConsistent(t *testing.T) {
+	for _, call := range Calls() {
+		if call.Session {
+			continue
+		}
+		listed := slices.Concat(append(call.Overloads, call.Parameters, call.Options)...)
+		for _, lease := range call.Leases {
+			isTaken := !lease.Setter && call.Requires == nil || len(call.Requires) > 0 // SETNX has no lease
+			if isTaken && !slices.Contains(listed, lease.Name) {
+				t.Errorf("%v does not list its lease %s", call.Names, lease.Name)
+			}
+			hasPosition := lease.Position > 0 && lease.Position <= len(call.Parameters)
+			if hasPosition && call.Parameters[lease.Position-1] != lease.Name {
+				t.Errorf("%v has its lease %s in two positions", call.Names, lease.Name)
+			}
+		}
+		for name, effect := range call.Effects {
+			isOption := func(o Option) bool { return o.Name == effect.Option && o.Lenient }
+			if effect.Option != "" && !slices.ContainsFunc(Entry{Name: call.Entries[0]}.Options(), isOption) {
+				t.Errorf("%v: %s sets no lenient option", call.Names, name)
+			}
+			if d := effect.Doubt; d != nil && (d.Does == "" || (d.Flag == "") == (d.Advice == "")) {
+				t.Errorf("%v: %s needs what it does, and either a flag or advice", call.Names, name)
+			}
+		}
+	}
+}

@@ -17,7 +17,9 @@ type Uncovered struct {
 	Beside []string `yaml:"beside"`
 	Does   string   `yaml:"does"` // completes a sentence that begins with the name
 
-	Affects Guarantee `yaml:"affects"` // it is a doubt only in a check of this
+	Affects Guarantee `yaml:"affects"` // it is a doubt only in a check of this; empty for any
+	// Defaults lists the values with which it changes nothing.
+	Defaults []string `yaml:"defaults"`
 
 	// Flag is the one that models the feature: with Value, or else with the program's own value.
 	Flag   string `yaml:"flag"`

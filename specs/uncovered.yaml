@@ -61,14 +61,20 @@
   source: go-redsync/redsync redsync.go
   uncovered:
     - {<<: *retry-delay, names: [WithRetryDelay, WithRetryDelayFunc]}
+    - {<<: *retry-delay, names: [SetRetryDelay, SetRetryDelayFunc], beside: [redsync]}
+    - names: [WithGenValueFunc, SetGenValueFunc]
+      does: may give two clients the same value, with which a failed attempt deletes the holder's keys
+      affects: safety
+      advice: remove it
     - {names: [WithSetNXOnExtend], does: lets Extend set a key that has expired, affects: safety, flag: extend, value: reacquire}
-    - {names: [WithDriftFactor], does: changes the margin for clock drift, affects: safety, flag: margin}
-    - {names: [WithTimeoutFactor], does: changes how long an attempt waits for a node, affects: safety, flag: max-wait}
+    - &drift {names: [WithDriftFactor, SetDriftFactor], does: changes the margin for clock drift, affects: safety, flag: margin, defaults: ["0.01"]}
+    - {names: [WithTimeoutFactor], does: changes how long an attempt waits for a node, affects: safety, flag: max-wait, defaults: ["0.05"]}
 
 - entries: [node-redlock]
   source: mike-marcacci/node-redlock src/index.ts
   uncovered:
     - {<<: *retry-delay, names: [retryDelay, retryJitter], beside: [Redlock]}
+    - {<<: *drift, names: [driftFactor], beside: [Redlock]}
     - names: [retryCount]
       beside: [Redlock]
       does: changes how long a waiter's own keys can block its retries, which has no bound with -1

@@ -172,10 +172,17 @@ func ConfigFlags(files []string) string {
 // CallPlace is part of the [Occurrence.Key] of a lease that only its lock call identifies.
 const CallPlace = ", in a lock call"
 
+// The ends of the [Occurrence.Key] of other kinds of place.
+const (
+	DoubtPlace     = ", in doubt"
+	KustomizePlace = ", for Kustomize" // it decides whether a patch applies
+)
+
 // The versions of a suite's pins that added a kind of place.
 const (
-	PinsLeases   = 2 // the leases of lock calls
-	PinsAllLocks = 3 // locks without a lease, and those of source files that no check reads
+	PinsLeases    = 2 // the leases of lock calls
+	PinsAllLocks  = 3 // locks without a lease, and those of source files that no check reads
+	PinsArguments = 4 // options among a call's arguments, the keys of locks, and the entries of kustomizations
 )
 
 // A Doubt is the line of a gap about config files, and the places that it is about. A place without a
@@ -206,5 +213,12 @@ type Occurrence struct {
 	Template bool // a template fills it in or tests it, so no check can read it
 	// IsDoubt says that it stands for a doubt, which its pin settles. It needs no pin otherwise.
 	IsDoubt bool
-	Since   int // the first version of pins that has its kind, such as [PinsLeases]; 0 for all
+	// InLockCall marks a place that moves with a lock call, and IsLock the one that stands for the call or its lease.
+	InLockCall, IsLock bool
+	LockKey            string // of that call, as a result shows it, or ""
+	// InLayer says that its file is no source code or script, so that it may override another one.
+	InLayer bool
+	// Selectors holds the PATHs of FILE#PATH with which a check may select it, the best first.
+	Selectors []string
+	Since     int // the first version of pins that has its kind, such as [PinsLeases]; 0 for all
 }

@@ -79,39 +79,29 @@ func (c *source) argument(item span) argument {
 }
 
 func (c *source) isSpread(item span) bool {
-	isSplat := c.at(item.start).is("*") && c.language != golang // where it follows a pointer
-	return isSplat || c.at(item.start).is(".") || c.at(item.end-1).is(".")
+	_, isSpread := c.spreadValue(item)
+	return isSpread
 }
 
 // maxOptionDepth is the number of levels of lists and objects in which options are looked for.
 const maxOptionDepth = 2
 
-// flatten replaces each list and object among some arguments by its items. complete is false if
-// there may be more, because of a spread or a variable that other code can change.
-func (c *source) flatten(args []argument, depth int) (flat []argument, complete bool) {
-	complete = true
+// flatten replaces each list and object among some arguments by its items.
+func (c *source) flatten(args []argument, depth int) (flat []argument) {
 	for _, arg := range args {
-		open, isVariable := c.collection(arg.value)
+		open, _ := c.collection(arg.value)
 		if open < 0 || depth == maxOptionDepth {
 			flat = append(flat, arg)
-			complete = complete && !c.isSpread(arg.value)
 			continue
 		}
 
 		var inner []argument
 		for _, item := range c.items(open) {
-			member := c.argument(item)
-			isShorthand := c.at(open).is("{") && item.end-item.start == 1 // {PX} is {PX: PX}
-			if isShorthand {
-				member.name = c.at(item.start).text
-			}
-			inner = append(inner, member)
+			inner = append(inner, c.member(open, item))
 		}
-		inner, innerComplete := c.flatten(inner, depth+1)
-		flat = append(flat, inner...)
-		complete = complete && innerComplete && !isVariable
+		flat = append(flat, c.flatten(inner, depth+1)...)
 	}
-	return flat, complete
+	return flat
 }
 
 // collection returns the bracket of the list or object that an expression is or names, or -1.
@@ -121,15 +111,21 @@ func (c *source) collection(s span) (open int, isVariable bool) {
 			s, isVariable = d.value, true
 		}
 	}
-	open = s.start
-	for c.language == golang && open < s.end && (c.at(open).isName() || c.at(open).is(".", "&")) { // its type
-		open++
-	}
+	open = c.afterTypeName(s)
 	isLiteral := c.at(open).is("{") || c.at(open).is("[") && open == s.start
 	if open >= s.end || !isLiteral || c.closers[open] != s.end-1 || c.closers[open]-open > maxCollection {
 		return -1, false
 	}
 	return open, isVariable
+}
+
+// afterTypeName returns the first token of an expression, or that after the type with which a literal of Go begins.
+func (c *source) afterTypeName(s span) int {
+	i := s.start
+	for c.language == golang && i < s.end && (c.at(i).isName() || c.at(i).is(".", "&")) {
+		i++
+	}
+	return i
 }
 
 // maxCollection is the number of tokens beyond which a list or object is data, and holds no options.

@@ -45,6 +45,7 @@ type assignment struct {
 	in    bracket
 	// optional drops the assignment unless its value is known.
 	optional bool
+	spread   int // see [Setting.Spread]
 }
 
 // bracket is an open one.
@@ -79,8 +80,10 @@ func (p *parser) code(text string, l *language, at place) error {
 		c.labels, c.names = c.label(), c.declarations()
 		c.addCreations()
 		c.jobNames = c.jobs()
+		c.markSpreads()
 		c.addAssignments()
 		if at.key == nil {
+			c.noteStarImports()
 			c.addLockCalls()
 		}
 	}
@@ -260,7 +263,9 @@ func (c *source) addAssignments() {
 			}
 		}
 		at.address = cmp.Or(at.address, a.key) // all its names may be empty
-		c.addValue(at, a)
+		if s := c.addValue(at, a); s != nil {
+			s.Spread = a.spread
+		}
 	}
 }
 

@@ -64,6 +64,8 @@ type Setting struct {
 	// Rival is the line of a repeated key or a late merge key. Parsers differ on whether that
 	// replaces this setting. It is 0 if there is none.
 	Rival int
+	// Spread is the line of a later spread in the same object of code, which may replace this setting, or 0.
+	Spread int
 
 	// Patches is set in an instruction of Kustomize or kubectl. It is the path that this removes or replaces.
 	Patches []string
@@ -98,6 +100,10 @@ type Document struct {
 	Nested bool
 	// JSONPatch says that the file has operations of a JSON patch, even if they only add.
 	JSONPatch bool
+	// Entries is set in a kustomization, even if it has none.
+	Entries []Entry
+	// HasSample says that the key _example of a ConfigMap was skipped.
+	HasSample bool
 	Includes  []Include      // in file order
 	Creations []*Creation    // likewise
 	Locks     []*LockCall    // of all products, in file order
@@ -134,6 +140,9 @@ func Parse(name, text string) (Document, error) {
 	}
 	if p.budget < 0 {
 		return Document{}, fmt.Errorf("%s: its aliases expand too far, or it has more than %d levels of nesting", name, maxDepth)
+	}
+	if p.Script {
+		p.noteSources(text, place{part: &Part{}})
 	}
 	slices.SortStableFunc(p.Settings, func(a, b Setting) int { return a.Line - b.Line })
 	return p.Document, nil

@@ -87,6 +87,11 @@ func FuzzParse(f *testing.F) {
 	f.Add("const A = 2 * B, B = flag.Duration(\"b\", time.Second, \"\")\nf(ttl: A * 3, x: timedelta(hours=1))")
 	f.Add("import redis as kv\nr = kv.Redis()\nr.lock('a', (9 - 1) * 2).set(k, v, {NX: true, ...o}, 'EX', 5)\n[(new WithoutOverlapping(k))->expireAfter(5)]")
 	f.Add("from redis.lock import Lock as L\nT = 5\nclass A(L):\n  def f(self):\n    l: L = r.lock(k, 9, T)\n    l.timeout = 2\n    g(r.lock, RLock::lock)\n    m.lock 'a', 1")
+	f.Add("const o = {NX: true, ...(a ? {EX: 1} : b)} as const\no.PX = 2\nr.set(k, v, {EX: 5, ...o}, ['GET', ...p])\nObject.assign({a: 1}, o)")
+	f.Add("from ..a.b import *\nheld = r.lock(k, 9, **o)\nheld.acquire(1, token=t)\nheld.sleep = 2\nr.setnx('a' + b, 1)\nr.expire(f'a{b}', 9)")
+	f.Add("RLock l = redisson.getLock(\"a\");\nl.lockAsync(1);\nredisson.getLock(k).tryLock(1, 2, SECONDS, 3, 4);\nc.Obtain(x, k, t, &o)")
+	f.Add("#!/bin/sh\n[ -f a ] && . \"$(dirname \"$0\")/a\"; source b\nrun Password = a;ttl=5")
+	f.Add("apiVersion: kustomize.config.k8s.io/v1\nresources: &a [a, *a]\npatches: [{path: b, target: {name: c}}]")
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, name := range []string{"a", "a.yaml", "a.properties", "a.json", "a.toml", "a.xml", "a.tf", "a.go", "a.py", "a.kt", "a.cs", "a.js", "a.php", "a.rb", "a.sql.j2"} {
 			document, err := Parse(name, text)

@@ -111,6 +111,9 @@ func (p *parser) document(name, text string, at place) error {
 		p.Nested = slices.Contains([]string{"", ".yaml", ".yml", ".json", ".jsonc"}, ext)
 	}
 	for _, root := range roots {
+		if at.depth == 0 {
+			p.noteEntries(name, root)
+		}
 		if isCollection(root) || root.Value != "" {
 			at.xml = root.Tag == xmlTag
 			p.node(root, p.begin(at, root))

@@ -3,7 +3,7 @@ package configfile
 import "strings"
 
 // An Include is a directive with which the configuration of MySQL, PostgreSQL or Redis loads more
-// settings. Its Value is the path.
+// settings, a script's source, or Python's import *. Its Value is the path, or else the module.
 type Include struct {
 	Setting
 	IsFolder   bool
@@ -21,11 +21,48 @@ func (p *parser) noteIncludes(text string, file place) {
 			continue
 		}
 		name, target := match[1], match[2]+match[3]
-		at := file.below(name)
 		p.Includes = append(p.Includes, Include{
-			Setting:    Setting{Key: at.key, Address: at.address, Part: at.part, Line: i + 1, Value: target},
+			Setting:    file.directive(name, i+1, target),
 			IsFolder:   strings.HasSuffix(name, "dir"),
 			IsRequired: name == "include" && !strings.ContainsAny(target, "*${"),
 		})
+	}
+}
+
+func (at place) directive(name string, line int, target string) Setting {
+	at = at.below(name)
+	return Setting{Key: at.key, Address: at.address, Part: at.part, Line: line, Value: target}
+}
+
+var (
+	sourceCommand = pattern(`(?:^|[;&|{(]|\b(?:then|else|do)\s)\s*(?:source|\.)\s+((?:\$\(.*\)|[^\s;&|)])+)`)
+	// computedFolder matches the start of "$(dirname "$0")/env.sh", which mostly stands for the script's folder.
+	computedFolder = pattern("^.*(?:\\$\\w+|[)}`])/")
+)
+
+// noteSources records the files that a script runs in its own shell.
+func (p *parser) noteSources(text string, file place) {
+	for i, line := range strings.Split(text, "\n") {
+		if !strings.Contains(line, "source") && !strings.Contains(line, ". ") {
+			continue
+		}
+		for _, match := range sourceCommand().FindAllStringSubmatch(comment().ReplaceAllString(strings.TrimSpace(line), ""), -1) {
+			target := computedFolder().ReplaceAllString(strings.NewReplacer(`"`, "", "'", "").Replace(match[1]), "")
+			p.Includes = append(p.Includes, Include{Setting: file.directive("source", i+1, target)})
+		}
+	}
+}
+
+// noteStarImports records the modules in Python's "from module import *".
+func (c *source) noteStarImports() {
+	for i := 0; i < len(c.tokens) && c.language == python; i++ {
+		if !c.at(i).is("from") {
+			continue
+		}
+		module, end := c.dotted(i+1, ".")
+		if c.at(end).is("import") && c.at(end+1).is("*") {
+			c.Includes = append(c.Includes, Include{Setting: c.file.directive("import *", c.at(i).line, module)})
+		}
+		i = max(i, end-1)
 	}
 }

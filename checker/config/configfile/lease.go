@@ -3,6 +3,7 @@ package configfile
 import (
 	"math/big"
 	"slices"
+	"strings"
 	"time"
 
 	"lockcheck/specs"
@@ -43,7 +44,7 @@ func (f *lockFinder) leaseValue(site callSite, known *knownCall, spec specs.Leas
 
 	args, hasOptions := site.args.direct, known.OptionsFrom > 0
 	if hasOptions {
-		args, _ = f.flatten(optionsOf(site, known), 0)
+		args = f.flatten(optionsOf(site, known), 0)
 	}
 	if value, found := f.valueNamed(args, spec.Name, hasOptions); found {
 		return value, value.start < value.end
@@ -68,7 +69,7 @@ func (f *lockFinder) meansNone(lease leaseArgument, known *knownCall) bool {
 	if known.Missing != specs.NeverExpires && !lease.ZeroIsNone {
 		return false
 	}
-	if lease.value.end-lease.value.start == 1 && f.at(lease.value.start).is(nullWords...) {
+	if f.isNull(lease.value) {
 		return true
 	}
 	if !lease.ZeroIsNone {
@@ -80,9 +81,9 @@ func (f *lockFinder) meansNone(lease leaseArgument, known *knownCall) bool {
 
 // stateWithoutLease says how sure it is that a call has no lease. Calls elsewhere in the file are
 // left to noteLaterCalls.
-func (f *lockFinder) stateWithoutLease(site callSite, known *knownCall, isOwner bool) LeaseState {
+func (f *lockFinder) stateWithoutLease(site callSite, known *knownCall, call *LockCall, isOwner bool) LeaseState {
 	switch {
-	case f.hidesArguments(site, known):
+	case slices.ContainsFunc(call.Arguments, func(a *Argument) bool { return a.Kind == HiddenArgument || a.setsExpiry }):
 		return LeaseHidden
 	case known.ConfiguredInList && !f.isListItem(site):
 		return LeaseSetLater
@@ -90,32 +91,6 @@ func (f *lockFinder) stateWithoutLease(site callSite, known *knownCall, isOwner 
 		return LeaseUnsure
 	}
 	return LeaseAbsent
-}
-
-// hidesArguments reports whether a call has an argument that may set an expiry which cannot be read.
-func (f *lockFinder) hidesArguments(site callSite, known *knownCall) bool {
-	if site.args.spread {
-		return true
-	}
-	setsExpiry := func(arg argument) bool {
-		isLease := slices.ContainsFunc(known.Leases, func(lease specs.LeaseArgument) bool { return lease.Name == arg.name })
-		isWord := func(word string) bool { return f.isWord(arg.value, word) }
-		isOption := known.OptionsFrom > 0 && slices.ContainsFunc(known.SetBy, isWord)
-		return isOption || !isLease && containsFold(known.SetBy, arg.name)
-	}
-	if known.OptionsFrom == 0 {
-		return slices.ContainsFunc(site.args.direct, setsExpiry)
-	}
-
-	isUnknown := func(arg argument) bool {
-		first := f.at(arg.value.start)
-		isString := first.isString() && arg.value.end-arg.value.start == 1
-		isLibrary := slices.Contains(known.Words, f.imports.original(first.text))
-		isLibraryCall := isLibrary && f.calledAt(arg.value) == arg.value.start+3 // redsync.WithTries(1)
-		return arg.name == "" && !isString && !isLibraryCall
-	}
-	options, complete := f.flatten(optionsOf(site, known), 0)
-	return !complete || slices.ContainsFunc(options, setsExpiry) || slices.ContainsFunc(options, isUnknown)
 }
 
 // isListItem reports whether a call, with the methods that follow it, stands directly in a list.
@@ -128,7 +103,7 @@ func (f *lockFinder) isListItem(site callSite) bool {
 	return f.at(open).is("[") || f.at(open-1).is("array")
 }
 
-// leaseSetting evaluates the lease of a call.
+// leaseSetting evaluates the lease of a call, or another length of time that it passes.
 func (f *lockFinder) leaseSetting(site callSite, call *LockCall, lease leaseArgument) *Setting {
 	at := f.file
 	at.key = call.Key.below(lease.Name)
@@ -149,6 +124,22 @@ func (f *lockFinder) leaseSetting(site callSite, call *LockCall, lease leaseArgu
 		s.truncate(lease.Unit)
 	}
 	return &s
+}
+
+// typeOf returns how a call writes its lease, or "" if the file does not show that.
+func (f *lockFinder) typeOf(lease leaseArgument) specs.ValueType {
+	v, isKnown := f.evaluate(lease.value, 0)
+	switch {
+	case !isKnown:
+		return ""
+	case v.isString && strings.Trim(v.String(), "0123456789.") == "":
+		return specs.Digits
+	case v.isString:
+		return specs.Text
+	case v.unit != "":
+		return specs.Duration
+	}
+	return specs.Number
 }
 
 // truncate rounds a duration down to a unit.

@@ -121,7 +121,7 @@ func (p *parser) arguments(args []word, at place) {
 		default:
 			value = "true"
 		}
-		below := at.below(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-"))
+		below := at.below(withoutEarlierValue(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-")))
 		if below.address != at.address {
 			below.address.inList = arg.inList
 		}

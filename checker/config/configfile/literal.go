@@ -31,6 +31,8 @@ type value struct {
 	unit   string
 	kind   Kind // Literal or Fallback
 	uses   []*Key
+	// isString says that the program gets a string, at least if a variable replaces the default.
+	isString bool
 
 	// The token to edit to change the value, and the constant that holds it, if any.
 	token    int
@@ -92,6 +94,8 @@ func (c *source) evaluate(s span, depth int) (value, bool) {
 	if fallback, ok := c.afterVariable(s); ok {
 		v, ok := c.evaluate(fallback, depth)
 		v.kind = Fallback
+		isConverted := c.at(s.start).is("+", "Number", "parseInt", "parseFloat", "int", "float")
+		v.isString = v.isString || !isConverted
 		return v, ok
 	}
 	if factors := c.split(s, "*"); len(factors) > 1 {
@@ -159,7 +163,7 @@ func (c *source) literal(i int) (value, bool) {
 	switch {
 	case t.isString():
 		// Kotlin writes a placeholder with a backslash.
-		return value{text: strings.ReplaceAll(t.content, `\$`, "$"), token: i}, len(t.content) <= maxKeyLength
+		return value{text: strings.ReplaceAll(t.content, `\$`, "$"), token: i, isString: true}, len(t.content) <= maxKeyLength
 	case strings.EqualFold(t.text, "true"), strings.EqualFold(t.text, "false"):
 		return value{text: t.text, token: i}, true
 	case t.isName() || len(t.text) > maxKeyLength:
@@ -240,6 +244,7 @@ func (c *source) applied(s span, depth int) (value, bool) {
 	}
 	if wrapper().MatchString(head) {
 		v, ok := c.evaluate(inner, depth)
+		v.isString = v.isString && head == ""
 		return v, ok && (v.number == nil || v.number.IsInt() || head == "" || head == "float") // a conversion may round
 	}
 	if args := c.split(inner, ","); len(args) > 1 && c.at(inner.start).isString() && withDefault().MatchString(head) {

@@ -21,6 +21,9 @@ type LockCall struct {
 	State   LeaseState
 	Misuse  Misuse
 	Client  *specs.Client // that does not accept its options, if that is the Misuse
+	// Arguments holds those of the call that are not known to be harmless, and Acquisitions those of the
+	// methods that acquire its result. Calls whose results go to one variable share the latter.
+	Arguments, Acquisitions []*Argument
 	// Ambiguous says that the file does not rule out [specs.Call.OtherReading].
 	Ambiguous bool
 	// BesideLock marks a [specs.Call.LastResort] in a file that has another lock call.
@@ -36,7 +39,7 @@ type LockCall struct {
 	Twin *Key
 
 	SetAt     int // in the state [LeaseSetLater], the line that may set an expiry
-	ExpiredAt int // in that state, the first line with one of [specs.Call.ExpiredBy], or 0
+	ExpiredAt int // in that state, the line of a [specs.Call.ExpiredBy] that may have the lock's key, or 0
 	RenewedAt int // the first line on which the file renews it, or 0
 	// Renewals holds the calls that renew it with another lease.
 	Renewals []*LockCall
@@ -44,6 +47,7 @@ type LockCall struct {
 
 	token int  // of its name
 	lease span // the argument, if Lease is set
+	key   span // likewise for the lock's key; empty if the call has none
 }
 
 // LeaseState says what a file shows of the lease of a [LockCall].
@@ -106,6 +110,12 @@ type lockFinder struct {
 
 	chained   map[int]bool // the methods that belong to one lock, as in lock().expireAfter(5)
 	receivers map[receiver]bool
+	// optionNames holds the tokens that name a known argument of a lock call.
+	optionNames map[int]bool
+	// memberArguments holds, by token, the result of argumentsOfMember.
+	memberArguments map[int][]*Argument
+	// strayAcquisitions holds, by entry, the result of evidentAcquisitions.
+	strayAcquisitions map[*knownCall][]*Argument
 
 	variables, products map[lockVariable]*lockUses // that hold the results of lock calls, and of creators
 	// ownBrackets holds those of the calls whose lease is known, each with that argument, and those of
@@ -125,6 +135,7 @@ func (c *source) addLockCalls() {
 		source: c, imports: c.findImports(),
 		lowerText: sync.OnceValue(func() string { return strings.ToLower(c.text) }),
 		chained:   map[int]bool{}, receivers: map[receiver]bool{},
+		optionNames: map[int]bool{}, memberArguments: map[int][]*Argument{}, strayAcquisitions: map[*knownCall][]*Argument{},
 		variables: map[lockVariable]*lockUses{}, products: map[lockVariable]*lockUses{},
 		ownBrackets: map[int]span{}, idleBrackets: map[int]bool{},
 	}
@@ -197,8 +208,15 @@ func (f *lockFinder) examine(i, open int) {
 	}
 
 	site := callSite{name: i, open: open, args: f.argumentsAt(open)}
+	var exceeded *knownCall // the library's own call, with more arguments than that takes
 	for _, known := range f.entriesAt(i) {
 		if known.Session || !known.appliesTo(f.language) || !f.hasShape(site, known) {
+			continue
+		}
+		if known.MaxArguments > 0 && len(site.args.direct) > known.MaxArguments {
+			if exceeded == nil && f.isLibrarys(site, known) {
+				exceeded = known
+			}
 			continue
 		}
 		if call := f.read(site, known); call != nil {
@@ -207,9 +225,22 @@ func (f *lockFinder) examine(i, open int) {
 			return
 		}
 	}
+
+	if exceeded != nil { // its positions are unknown, and so is its lease
+		call := f.newCall(site, exceeded)
+		call.State = LeaseHidden
+		surplus := &argumentReader{lockFinder: f, known: exceeded, call: call}
+		call.Arguments = []*Argument{surplus.add(HiddenArgument, "arguments", site.args.direct[exceeded.MaxArguments].value)}
+		f.Locks = append(f.Locks, call)
+	}
 }
 
-// hasShape reports whether a call has the receiver and the arguments that an entry requires.
+// isLibrarys reports whether the file shows that a call goes to the library of an entry.
+func (f *lockFinder) isLibrarys(site callSite, known *knownCall) bool {
+	return f.isMentioned(known) && f.tracer().matches(f.chainTo(site.name), known.owner())
+}
+
+// hasShape reports whether a call has the receiver and at least the arguments that an entry requires.
 func (f *lockFinder) hasShape(site callSite, known *knownCall) bool {
 	hasReceiver := f.at(site.name - 1).is(".")
 	isOnItself := hasReceiver && f.names.isOwn(f.at(site.name-2).text) && !f.at(site.name-3).is(".")
@@ -219,19 +250,15 @@ func (f *lockFinder) hasShape(site callSite, known *knownCall) bool {
 		return false
 	}
 
-	n := len(site.args.direct)
-	tooFew := n < known.MinArguments && !site.args.spread
-	if tooFew || known.MaxArguments > 0 && n > known.MaxArguments {
-		return false
-	}
-	return f.hasRequiredWords(site.args, known)
+	tooFew := len(site.args.direct) < known.MinArguments && !site.args.spread
+	return !tooFew && f.hasRequiredWords(site.args, known)
 }
 
 func (f *lockFinder) hasRequiredWords(list argumentList, known *knownCall) bool {
 	if len(known.Requires) == 0 {
 		return true
 	}
-	args, _ := f.flatten(list.direct, 0)
+	args := f.flatten(list.direct, 0)
 	return !slices.ContainsFunc(known.Requires, func(word string) bool { return !f.hasWord(args, word) })
 }
 
@@ -262,8 +289,9 @@ func (f *lockFinder) read(site callSite, known *knownCall) *LockCall {
 	}
 
 	call := f.newCall(site, known)
-	call.LockKey = f.keyOf(site, known.Key)
+	call.key, call.LockKey = f.keyOf(site, known)
 	call.Misuse, call.Client = f.misuseOf(site, known)
+	call.Arguments = f.argumentsOf(site, known, call, lease)
 	if hasLease {
 		call.Argument, call.Twin = lease.LeaseArgument, f.valueKeys[lease.value.start]
 	}
@@ -275,7 +303,7 @@ func (f *lockFinder) read(site callSite, known *knownCall) *LockCall {
 	} else {
 		// A lease would be taken for the library's, and so is an argument that asks for its default.
 		asksForDefault := hasLease && known.Missing == specs.LibraryDefault
-		call.State = f.stateWithoutLease(site, known, isOwner || asksForDefault)
+		call.State = f.stateWithoutLease(site, known, call, isOwner || asksForDefault)
 	}
 	if call.State == LeaseSetLater {
 		call.SetAt = call.Line
@@ -309,8 +337,7 @@ func (f *lockFinder) suitsLibrary(site callSite, known *knownCall, lease leaseAr
 	if !hasLease {
 		return true
 	}
-	isCallback := len(f.split(lease.value, "=>")) > 1 || f.at(lease.value.start).is("async", "function")
-	return !isCallback && !f.at(lease.value.start).is("{", "[")
+	return !f.isFunctionLiteral(lease.value) && !f.at(lease.value.start).is("{", "[")
 }
 
 func (f *lockFinder) newCall(site callSite, known *knownCall) *LockCall {
@@ -341,40 +368,6 @@ func (c *source) holderOf(i int) string {
 		return ""
 	}
 	return label.Name
-}
-
-// noteLaterCalls looks for the methods that set an expiry. It does not follow the
-// lock, so one anywhere in the file counts for every call.
-func (f *lockFinder) noteLaterCalls() {
-	type lines struct{ set, expired int }
-	bySpec := map[*specs.Call]lines{}
-	for _, call := range f.Locks {
-		found, searched := bySpec[call.Spec]
-		if !searched {
-			found = lines{f.firstExpiry(call.Spec.SetBy), f.firstExpiry(call.Spec.ExpiredBy)}
-			bySpec[call.Spec] = found
-		}
-		hasNoLease := call.State == LeaseAbsent || call.State == LeaseUnsure || call.State == LeaseSetLater
-		if hasNoLease && found.set > 0 {
-			call.State, call.SetAt = LeaseSetLater, found.set
-			call.ExpiredAt = found.expired
-		}
-	}
-}
-
-// firstExpiry returns the first line that calls or assigns one of the names, or sends it as a command, or 0.
-func (f *lockFinder) firstExpiry(names []string) int {
-	for i := 0; i < len(f.tokens) && names != nil; i++ {
-		t := f.tokens[i]
-		isMember := f.at(i-1).is(".") && f.at(i+1).is("(", "=") && !f.chained[i]
-		isOwnField := isMember && f.at(i+1).is("=") && f.names.isOwn(f.at(i-2).text)
-		isCommand := t.isString() && f.at(i-1).is("(", "[", ",") && f.at(i+1).is(",")
-		maySet := isMember && !isOwnField || isCommand
-		if maySet && containsFold(names, t.unquoted()) {
-			return t.line
-		}
-	}
-	return 0
 }
 
 func containsFold(names []string, name string) bool {

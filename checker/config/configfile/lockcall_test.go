@@ -135,7 +135,7 @@ func TestWhereLeaseMayHide(t *testing.T) {
 	checkLocks(t, []sample{
 		{"a.js", node + "r.set(k, t, 'NX', 'EXAT', '5')", "hidden"},
 		{"a.js", node + "r.set(k, t, 'NX', 'E' + unit)", "hidden"},
-		{"a.js", node + "r.set(k, t, 'NX', 'EX')", "absent"},
+		{"a.js", node + "r.set(k, t, 'NX', 'EX')", "hidden"},
 		{"a.js", node + "r.set(k, t, {NX: true, GET: get})", "absent"},
 		{"a.js", node + "r.set(k, t, {...o}, {NX: true})", "hidden"},
 		{"a.js", node + "r.set(k, t, {NX: true}, [[['EX', 5]]])", "hidden"},
@@ -154,14 +154,14 @@ func TestWhereLeaseMayHide(t *testing.T) {
 	})
 }
 
-func TestConstantTokenIsMisuse(t *testing.T) {
+func TestConstantToken(t *testing.T) {
 	const obtain = "\nl.Obtain(ctx, key, time.Minute, o) // redislock"
-	for text, want := range map[string]Misuse{
-		`o := &Options{Token: "a"}; f(o.Token)`:    SharedValue,
-		`o := &Options{Token: "a"}; o.Token += id`: NoMisuse,
-		`var t = "a"; o := &Options{Token: t}`:     NoMisuse,
+	for text, want := range map[string]ArgumentKind{
+		`o := &Options{Token: "a"}; f(o.Token)`:    ConstantArgument,
+		`o := &Options{Token: "a"}; o.Token += id`: KnownArgument,
+		`var t = "a"; o := &Options{Token: t}`:     KnownArgument,
 	} {
-		if document, err := Parse("a.go", text+obtain); err != nil || document.Locks[0].Misuse != want {
+		if document, err := Parse("a.go", text+obtain); err != nil || document.Locks[0].Arguments[0].Kind != want {
 			t.Errorf("%q: got %+v, %v", text, document.Locks, err)
 		}
 	}

@@ -14,26 +14,29 @@ import (
 // maxShownKey is the number of characters of a key that a result shows.
 const maxShownKey = 60
 
-// keyOf returns the [source.keyPattern] of a call's key, or "" if all of it is computed.
-func (f *lockFinder) keyOf(site callSite, where specs.KeyArgument) string {
-	value, found := f.keyArgument(site, where)
-	isInCall := site.open <= value.start && value.start <= f.closers[site.open] // otherwise it is part of a constant
-	if !found || !isInCall {
-		return ""
+// keyOf returns a call's key, and its [source.keyPattern]. That is "" if all of it is computed.
+func (f *lockFinder) keyOf(site callSite, known *knownCall) (value span, shown string) {
+	if known.CreatedBy != nil {
+		site = f.creatorOf(site, known)
+	}
+	value, found := f.keyArgument(site, known.Key)
+	isInCall := found && site.open <= value.start && value.start <= f.closers[site.open] // otherwise it is part of a constant
+	if !isInCall {
+		return value, ""
 	}
 	key := stars().ReplaceAllString(withoutCredentials(f.keyPattern(value, 0)), "*")
 	if characters := []rune(key); len(characters) > maxShownKey {
 		key = string(characters[:maxShownKey]) + "*"
 	}
 	if key == "*" {
-		return ""
+		return value, ""
 	}
-	return key
+	return value, key
 }
 
 func (f *lockFinder) keyArgument(site callSite, where specs.KeyArgument) (span, bool) {
 	if where.After != "" {
-		args, _ := f.flatten(site.args.direct, 0)
+		args := f.flatten(site.args.direct, 0)
 		i := slices.IndexFunc(args, func(arg argument) bool { return f.isWord(arg.value, where.After) })
 		if i < 0 || i+1 == len(args) {
 			return span{}, false

@@ -2,6 +2,7 @@ package configfile
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 )
 
@@ -15,6 +16,8 @@ type lockUses struct {
 	isShared       bool  // it is a field or a global
 	escapes        bool  // it is used as a whole, as when it is returned
 	isArgument     bool  // of a function that is no message
+
+	acquisitions []*Argument // see [LockCall]
 }
 
 // A lockVariable holds the locks of one entry.
@@ -34,6 +37,10 @@ func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCa
 	}
 
 	f.Locks = append(f.Locks, call)
+	if isFirst {
+		uses.acquisitions = f.acquisitionsOf(uses, known)
+	}
+	call.Acquisitions = uses.acquisitions
 	hasLiteral := call.Lease != nil && call.Lease.Kind == Literal
 	isLeaseKnown := hasLiteral || call.State == LeaseAbsent
 	if isLeaseKnown {
@@ -57,6 +64,48 @@ func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCa
 			f.ownBrackets[member+1] = span{}
 		}
 	}
+}
+
+// acquisitionsOf returns the arguments of the methods that acquire a lock object.
+func (f *lockFinder) acquisitionsOf(uses *lockUses, known *knownCall) (all []*Argument) {
+	for _, member := range uses.members {
+		all = append(all, f.argumentsOfMember(member, known)...)
+		if !f.at(member + 1).is("(") {
+			continue
+		}
+		chained, _ := f.methodsAfter(member + 1)
+		for _, bracket := range chained {
+			all = append(all, f.argumentsOfMember(bracket-1, known)...)
+		}
+	}
+	if uses.escapes {
+		all = append(all, f.evidentAcquisitions(known)...)
+	}
+	return all
+}
+
+// evidentAcquisitions returns the arguments in the whole file that have the library's own keyword, for a
+// lock that other code may acquire. The method's name alone shows nothing, because other locks share it.
+func (f *lockFinder) evidentAcquisitions(known *knownCall) []*Argument {
+	if all, searched := f.strayAcquisitions[known]; searched {
+		return all
+	}
+	var all []*Argument
+	for _, name := range slices.Sorted(maps.Keys(known.AcquiredBy)) {
+		for _, member := range f.tokensByName()[name] {
+			if !f.at(member - 1).is(".") {
+				continue
+			}
+			for _, a := range f.argumentsOfMember(member, known) {
+				hasKeyword := a.Twin != nil && a.Twin.Name == a.Key.Name
+				if a.Kind == KnownArgument && hasKeyword && len(all) < maxCollection {
+					all = append(all, a)
+				}
+			}
+		}
+	}
+	f.strayAcquisitions[known] = all
+	return all
 }
 
 // evidentRenewals returns the calls of the whole file whose arguments show that they give a lock a lease: a

@@ -10,20 +10,16 @@ import (
 
 // A call can have a lease and still be no lock. This file finds the arguments that show that.
 
-// A Misuse is a mistake in the arguments of a [LockCall], with which a second client acquires at once.
+// A Misuse is a mistake in the form of a [LockCall]'s options, with which a second client acquires at once.
 type Misuse int
 
 const (
 	NoMisuse            Misuse = iota
-	SharedValue                // its [specs.Call.UniqueOption] is the same for all clients
 	IgnoredOptions             // it writes its options in a form that the library ignores
 	MaybeIgnoredOptions        // the same, but the file does not show which version or library it calls
 )
 
 func (f *lockFinder) misuseOf(site callSite, known *knownCall) (Misuse, *specs.Client) {
-	if known.UniqueOption != "" && f.hasLiteralOption(site, known.UniqueOption) {
-		return SharedValue, nil
-	}
 	for i := range known.Clients {
 		client, owner := &known.Clients[i], known.clientOwners[i]()
 		if f.hasForm(site, known, client.Form) {
@@ -38,26 +34,6 @@ func (f *lockFinder) misuseOf(site callSite, known *knownCall) (Misuse, *specs.C
 		}
 	}
 	return NoMisuse, nil
-}
-
-// hasLiteralOption reports whether a call gives an option a constant text, which no other code replaces.
-func (f *lockFinder) hasLiteralOption(site callSite, name string) bool {
-	args, complete := f.flatten(site.args.direct, 0)
-	value, found := f.valueNamed(args, name, false)
-	if !found {
-		return false
-	}
-	v, isKnown := f.evaluate(value, 0)
-	isConstant := isKnown && v.kind == Literal && v.String() != "" // an empty one asks for a random value
-	return isConstant && (complete || !f.assignsField(name))
-}
-
-func (f *lockFinder) assignsField(name string) bool {
-	return f.fileHas("assigned field "+name, func() bool {
-		return slices.ContainsFunc(f.tokensByName()[name], func(i int) bool {
-			return f.at(i-1).is(".") && (f.at(i+1).is("=", ",") || f.at(i+1).updates())
-		})
-	})
 }
 
 // hasForm reports whether a call writes all its options as words, or else in one object and in the form's case.
@@ -78,7 +54,7 @@ func (f *lockFinder) hasForm(site callSite, known *knownCall, form specs.Options
 
 	hasObject := false
 	for _, arg := range optionsOf(site, known) {
-		options, _ := f.flatten([]argument{arg}, 0)
+		options := f.flatten([]argument{arg}, 0)
 		if !slices.ContainsFunc(options, isOption) {
 			continue
 		}

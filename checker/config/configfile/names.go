@@ -1,15 +1,20 @@
 package configfile
 
-import "strings"
+import (
+	"maps"
+	"strings"
+)
 
 // names holds what a file declares. It knows no scopes, so a name stands for a value only
 // if the whole file binds it once.
 type names struct {
 	definitions map[string]*definition // nil for a name that is bound in another way too
-	types       map[string]bool
-	read        map[string]bool // the names that the file refers to, outside its messages
-	parameters  map[string]bool
-	module      bool // the file imports something, so it is no fragment
+	// objects is like definitions, but keeps a name whose address is passed on; see contentOfVariable.
+	objects    map[string]*definition
+	types      map[string]bool
+	read       map[string]bool // the names that the file refers to, outside its messages
+	parameters map[string]bool
+	module     bool // the file imports something, so it is no fragment
 }
 
 // A definition is the one assignment of a name.
@@ -20,6 +25,7 @@ type definition struct {
 
 	evaluated, known bool
 	result           value
+	content          *content // see contentOfVariable
 }
 
 func isUpperCase(name string) bool { return name == strings.ToUpper(name) }
@@ -44,6 +50,7 @@ func (c *source) declarations() names {
 			n.definitions[name] = d
 		}
 	}
+	n.objects = maps.Clone(n.definitions)
 	parametersEnd := 0
 	for i, t := range c.tokens {
 		if t.is("(") && i >= parametersEnd && c.opensParameters(i) {
@@ -61,9 +68,13 @@ func (c *source) declarations() names {
 		mayBeParameter := i < parametersEnd && !isUpperCase(t.text) && !c.at(i-1).is("=", ".")
 		if c.isParameter(i) {
 			n.parameters[t.text] = true
+		}
+		isRebound := n.parameters[t.text] || mayBeParameter || c.rebinds(i)
+		if isRebound {
 			n.definitions[t.text] = nil
-		} else if mayBeParameter || c.rebinds(i) {
-			n.definitions[t.text] = nil
+		}
+		if isRebound && !c.isAddressPassed(i) {
+			n.objects[t.text] = nil
 		}
 	}
 	return n
@@ -206,7 +217,7 @@ func (c *source) rebinds(i int) bool {
 	if isIncremented || isBound || isBlockParameter || c.isUnpacked(i) {
 		return true
 	}
-	if previous.is("&") && c.at(i-2).is("(", ",") { // the callee may write to it
+	if c.isAddressPassed(i) { // the callee may write to it
 		return true
 	}
 	j := i + 1
@@ -218,6 +229,8 @@ func (c *source) rebinds(i int) bool {
 	}
 	return previous.is("{", "[", ",") && c.at(j).is("}", "]") && c.at(j+1).is("=") // const {ttl} = options
 }
+
+func (c *source) isAddressPassed(i int) bool { return c.at(i-1).is("&") && c.at(i-2).is("(", ",") }
 
 // isUnpacked reports whether the name at i is one of several that a Python loop binds, as in
 // "for name, ttl in jobs".
@@ -234,7 +247,9 @@ func (c *source) isUnpacked(i int) bool {
 }
 
 // lookUp returns the definition of the name that ends a span, such as TTL or Limits.TTL.
-func (c *source) lookUp(s span) *definition {
+func (c *source) lookUp(s span) *definition { return c.lookUpIn(c.names.definitions, s) }
+
+func (c *source) lookUpIn(definitions map[string]*definition, s span) *definition {
 	name := c.at(s.end - 1)
 	for i := s.start; i < s.end; i++ {
 		fits := c.at(i).isName()
@@ -245,7 +260,7 @@ func (c *source) lookUp(s span) *definition {
 			return nil
 		}
 	}
-	d := c.names.definitions[name.text]
+	d := definitions[name.text]
 	switch qualified := s.end-s.start > 1; {
 	case d == nil || d.flag:
 		return d

@@ -12,7 +12,7 @@ import (
 
 var (
 	scheme             = pattern(`^[a-z][a-z0-9+:]*://`)
-	credentialProperty = pattern(`(?i)((?:pass|pwd|secret|token|key)\w*=)[^;&\]]*`)
+	credentialProperty = pattern(`(?i)((?:pass|pwd|secret|token|key)\w*\s*=)[^;&\]]*`)
 )
 
 // withoutCredentials returns a name with *** in place of what may be a password or a token.
@@ -24,6 +24,16 @@ func withoutCredentials(name string) string {
 		return name
 	}
 	return credentialProperty().ReplaceAllString(name, "$1***")
+}
+
+// withoutEarlierValue returns the key of an argument with *** in place of the end of the value before it.
+// Spaces, as in "Password = secret;timeout=5", leave that value in one word with the key.
+func withoutEarlierValue(key string) string {
+	end := strings.LastIndexAny(key, ";,&?|")
+	if end <= 0 || addressEnd(key) >= end {
+		return key
+	}
+	return "***" + key[end:]
 }
 
 // addressEnd returns the index of an address's last parameter, or else of its host. Anything before

@@ -16,6 +16,9 @@ import (
 // computedTag marks a node that stands for an expression.
 const computedTag = "!computed"
 
+// SampleKey is the key in which a ConfigMap documents its settings, as those of Knative and Tekton do.
+const SampleKey = "_example"
+
 func scalar(value string, line int) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Value: value, Line: line}
 }
@@ -102,6 +105,8 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 		start, below := len(p.Settings), inner.below(pair.key.Value)
 		below.aliased = at.aliased || pair.from != nil
 		switch key, value := pair.key, dereference(pair.value); {
+		case key.Value == SampleKey:
+			p.HasSample = true
 		case isCollection(key), key.Value == "Ref": // {{ .Values.ttl }}, and CloudFormation
 			p.add(at, n.Line, "", Placeholder)
 		case strings.Contains(value.Value, "\n") && strings.Contains(key.Value, ".") && p.visit(value, at):

@@ -32,12 +32,21 @@ func (f *lockFinder) addUncoveredUses() {
 		}
 		for _, feature := range uncoveredByName()[t.text] {
 			isCallOrOption := f.at(i+1).is("(", ":", "=", ",", "}")
-			if isCallOrOption && (len(feature.Beside) == 0 || f.hasName(feature.Beside...)) {
+			isLibrarys := len(feature.Beside) == 0 || f.optionNames[i] || f.hasName(feature.Beside...)
+			if isCallOrOption && isLibrarys && !f.hasValue(f.valueAfter(i), feature.Defaults...) {
 				at := Setting{Key: f.file.key.below(t.text), Address: f.labels[i].below(t.text), Part: f.file.part, Line: t.line}
 				f.Uncovered = append(f.Uncovered, UncoveredUse{feature, at, f.holderOf(i)})
 			}
 		}
 	}
+}
+
+// valueAfter returns the value in "name: value", "name = value" or "name(value)". That of a name alone is itself.
+func (c *source) valueAfter(name int) span {
+	if !c.at(name+1).is("(", ":", "=") {
+		return span{name, name + 1}
+	}
+	return span{name + 2, c.end(name+2, !c.at(name+1).is("("))}
 }
 
 // hasName reports whether the code has one of the names, outside its strings and comments.

@@ -21,7 +21,7 @@ func TestComponentsAreNotMerged(t *testing.T) {
 		one(k8s, "a.yml", deployment("a", "{name: m, args: [--leader-elect]}")+"---\n"+deployment("b", "{name: m, args: [--lease-duration=70s]}"), "?a.yml:9:"+lacks),
 		one(k8s, "a.yml", deployment("a", "{name: m, args: [--retry-period=4s]}, {name: n, args: [--lease-duration=70s]}"), "?a.yml:4:"+lacks),
 		one(k8s, "a.env", "A_LEASE_DURATION=70s\nA_RETRY_PERIOD=4s\nB_RETRY_PERIOD=4s", "?a.env:1:"+lacks),
-		two(k8s, ".yml", "api: {leaseDuration: 70s, "+rest+"}\nweb: {leaseDuration: 70s, "+rest+"}", "api: {leaseDuration: null}", "?a.yml:2:"+lacks),
+		two(k8s, ".yml", "api: {leaseDuration: 70s, "+rest+"}\nweb: {leaseDuration: 70s, "+rest+"}", "api: {leaseDuration: null}", "?b.yml:1: | drops a.yml:1"),
 		one("patroni", "a.yml", "services:\n  a: {image: p, environment: [PATRONI_TTL=50]}\n  b: {image: p}", "?a.yml:2: | is not set for a.yml:3: services.b, which runs the same program"),
 		one("patroni", "a.yml", "x-p: &p {ttl: 50, loop_wait: 5}\nservices: {a: {dcs: *p}, b: {dcs: {loop_wait: 5}}}", "?a.yml:1:"+lacks),
 		one("patroni", "a.yml", "services:\n  a: {dcs: {ttl: 50}, watchdog: {mode: required}}\n  b: {dcs: {ttl: 50}}", "?a.yml:2: services.a.watchdog.mode required"+lacks),

@@ -309,7 +309,7 @@ func (v *view) otherLeaseTest(leases, named []candidate) func(candidate) bool {
 	hasValue := slices.ContainsFunc(leases, v.setsLease)
 	yields := func(c candidate) bool {
 		yieldsToCall := hasNamedCall && (c.isUnpinned() || c.option.PerJob != nil)
-		return c.byCall && (named != nil || yieldsToCall) || !c.isValid() && hasValue
+		return c.byCall && (named != nil || yieldsToCall) || !c.isValid() && hasValue || v.differsFromDefault(c, named)
 	}
 	rest := slices.DeleteFunc(slices.Clone(leases), func(c candidate) bool { return yields(c) || !v.setsLease(c) })
 	if named != nil || first.option.PerJob != nil || len(rest) == 0 { // each job needs a check of its own
@@ -319,6 +319,17 @@ func (v *view) otherLeaseTest(leases, named []candidate) func(candidate) bool {
 	// The shortest lease is the first to expire under its holder.
 	shortest := slices.MinFunc(distinct(rest), func(a, b candidate) int { return cmp.Compare(a.length(), b.length()) })
 	return func(c candidate) bool { return yields(c) || c.isValid() && c.length() != shortest.length() }
+}
+
+// differsFromDefault reports whether a call has its own lease, and another file gives other locks a different one.
+func (v *view) differsFromDefault(lease candidate, named []candidate) bool {
+	if !v.setsLease(lease) || lease.option.PerJob != nil { // dropJobDefaults handles a job
+		return false
+	}
+	return slices.ContainsFunc(named, func(d candidate) bool {
+		differs := clash(lease, d) || !sameFlags(lease.meaning().implied, d.meaning().implied)
+		return d.in != lease.in && differs
+	})
 }
 
 // length returns the value of a valid duration, or 0 for a special value.

@@ -156,8 +156,8 @@ var callsWithoutLease = []scenario{
 	one("redsync", "a.go", "redsync.New(pool).NewMutex(name, expiry)", "a.go:1:"+hidden),
 
 	// No later call may set an expiry.
-	one("redis", "a.py", pythonClient+"r.setnx(key, token)\nr.expire(key, 9)", "a.py:3: | line 4 may set one"),
-	one("redis", "a.go", goClient+"r.SetNX(ctx, key, token, 0)\nr.Do(ctx, \"PEXPIRE\", key, 9)", "a.go:3: | line 4 may set one"),
+	one("redis", "a.py", pythonClient+"r.setnx(key, token)\nr.expire(key, 9)", "a.py:3: | second command, on line 4"),
+	one("redis", "a.go", goClient+"r.SetNX(ctx, key, token, 0)\nr.Do(ctx, \"PEXPIRE\", key, 9)", "a.go:3: | second command, on line 4"),
 	redisPy(pythonClient+"l = r.lock('a')\nl.timeout = 9", "a.py:3: | line 4 may set one"),
 	laravel("$m = new WithoutOverlapping('a');\n$m->expireAfter(9);", "a.php:1: | line 2 may set one"),
 	laravel("return new WithoutOverlapping('a');", "a.php:1: | other code may set one"),
@@ -320,7 +320,7 @@ var unreadUses = []scenario{
 
 	nodeRedlock("redlock.acquire(keys, 9000)\nconst take = redlock.acquire.bind(redlock)", "?a.ts:2: | no plain call | 'a.ts#L1' | --duration"),
 	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nto_thread(r.set, b, t, nx=True, ex=2)", "?a.py:2: | no plain call of set"),
-	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)\nr.expire(b, 2)", "?a.py:2: | line 3 may set one"),
+	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)\nr.expire(b, 2)", "--ttl 9s | second command, on line 3 | affects: expiry | which is not read | affects: safety"),
 	laravel("$m = new WithoutOverlapping('a', 5, 9);\n$m->expireAfter(2);", "?a.php:2: | gets another lease through expireAfter"),
 	redisPy("r.lock('a', 9)\nr.lock('b', 5)\nr.lock('c', **options)", "?a.py:1:"+hidden),
 }
@@ -407,7 +407,7 @@ func TestSeveralLocks(t *testing.T) {
 // FuzzLockCalls checks that no call makes the reader panic, that a source points at its text, and
 // that the flags which a refusal names lift it.
 func FuzzLockCalls(f *testing.F) {
-	samples := slices.Concat(leaseCalls, callsWithoutLease, unreadUses, severalLeases, keyedCalls, misusedCalls, uncoveredUses)
+	samples := slices.Concat(leaseCalls, callsWithoutLease, unreadUses, severalLeases, keyedCalls, misusedCalls, uncoveredUses, knownArguments)
 	for i, s := range samples {
 		f.Add(uint(i), s.files[s.args], "f")
 	}
@@ -473,7 +473,7 @@ func TestValuesBesideLockCalls(t *testing.T) {
 		redisPy(unused+"r.lock('a', 9)\nprint(LOCK_TIMEOUT)", "--ttl 9s | alternatives: none."),
 		redisPy(unused+"r.lock('a', 9)\nr.lock(LOCK_TIMEOUT, 9)", "--ttl 9s | alternatives: none."),
 		one("redis-py", "a.py#L1", "r.lock('a', 9)\napp_lock('b', timeout=2)", "--ttl 9s | alternatives: none."),
-		redisPy("r.lock('a', 9)", "b.yml:1: | conflicts").and("b.yml", "lock_timeout: 2"),
+		redisPy("r.lock('a', 9)", "?a.py:1: | \n--ttl 2s; | alternatives: --ttl 9s instead.").and("b.yml", "lock_timeout: 2"),
 		redisPy("lock = r.lock('a', 9)\nlock.extend(5)", "--ttl 9s | a.py:2 renews the lock"),
 		redisPy("lock = r.lock('a', 9)\nitems.extend(b)", "--ttl 9s | !renews"),
 		redisPy("lock = r.lock('a', 9)\nlock.extend(5)", "--renewal checked --ttl 9s | !renews").with("--renewal=checked"),

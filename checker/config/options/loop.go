@@ -93,7 +93,7 @@ func (r *reader) lenientOptions() (all []candidate) {
 			all = append(all, c)
 		}
 	}
-	return all
+	return append(all, r.optionsInCalls(wanted, all)...)
 }
 
 // bySection turns a setting in a section such as consul.host, or PATRONI_CONSUL_HOST, into the
@@ -138,7 +138,8 @@ func (r *reader) addLenient(o specs.Option, settings []candidate) {
 	c := settings[0]
 	m := c.meaning()
 	plain := o.Anything || !slices.ContainsFunc(settings, func(other candidate) bool {
-		return other.Kind != configfile.Literal || !other.isValid() || cmp.Or(other.duration(), other.Value) != cmp.Or(c.duration(), c.Value)
+		isSure := other.Kind == configfile.Literal && other.isValid() && other.Spread == 0
+		return !isSure || cmp.Or(other.duration(), other.Value) != cmp.Or(c.duration(), c.Value)
 	})
 	switch {
 	case o.Anything:

@@ -3,9 +3,7 @@ package options
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"lockcheck/checker/config/configfile"
 	"lockcheck/checker/report/phrase"
 )
 
@@ -20,7 +18,8 @@ func (c candidate) isRequired() bool {
 // rejectLostSwitches handles an overlay that replaces a list and does not repeat --leader-elect.
 // Whether the lock is then on depends on the program.
 func (v *view) rejectLostSwitches() error {
-	if len(v.lostSwitches) == 0 {
+	lostSwitches := slices.DeleteFunc(slices.Clone(v.dropped), func(d droppedSetting) bool { return !d.isRequired() || !d.isValid() })
+	if len(lostSwitches) == 0 {
 		return nil
 	}
 	restored, configured := map[component]bool{}, map[component]bool{}
@@ -28,7 +27,7 @@ func (v *view) rejectLostSwitches() error {
 		id := v.site(c).component
 		restored[id], configured[id] = restored[id] || c.isRequired(), true
 	}
-	for _, lost := range v.lostSwitches {
+	for _, lost := range lostSwitches[:min(len(lostSwitches), maxValues)] {
 		c, s := lost.candidate, v.site(lost.candidate)
 		elsewhere := slices.ContainsFunc(v.kept, func(d candidate) bool {
 			t := v.site(d)
@@ -42,10 +41,44 @@ func (v *view) rejectLostSwitches() error {
 	return nil
 }
 
-// A lostSwitch is a required switch, and the setting that removes it.
-type lostSwitch struct {
+// A droppedSetting is one that an overlay removes without a value in its place.
+type droppedSetting struct {
 	candidate
 	by located
+}
+
+// doubtDropped handles a component that is back at the default, because an overlay has dropped an option
+// which another component still sets.
+func (v *view) doubtDropped() {
+	effective := v.effective()
+	owners := map[string][]candidate{} // by subject
+	for _, c := range effective {
+		owners[subjectOf(c)] = append(owners[subjectOf(c)], c)
+	}
+
+	var components []component
+	first, lost := map[component]droppedSetting{}, map[component][]candidate{}
+	for _, dropped := range v.dropped {
+		s, others := v.site(dropped.candidate), owners[subjectOf(dropped.candidate)]
+		reaches := func(c candidate) bool { return v.site(c).component == s.component || v.site(c).passesTo(s) }
+		if others == nil || s.template || s.global || v.isDefault(others[0]) || len(components) == maxValues || slices.ContainsFunc(others, reaches) {
+			continue
+		}
+		if lost[s.component] == nil {
+			components = append(components, s.component)
+			first[s.component] = dropped
+		}
+		lost[s.component] = append(lost[s.component], others[0])
+	}
+
+	for _, id := range components {
+		dropped := first[id]
+		by := candidate{located: dropped.by}
+		d := v.pinnable(by, fmt.Sprintf("%s drops %s, so the default applies there", by.path(), dropped.origin()))
+		d.Answer = checkAlone("the other component", v.choose(lost[id][0], []candidate{dropped.candidate}))
+		d.lost, d.Remedy = lost[id], "repeat it"
+		v.addDoubt(d)
+	}
 }
 
 // shadows reports whether d is an overlay's setting of c's component, under the option's own name.
@@ -85,86 +118,4 @@ func (v *view) rejectUnselectedOverlays() error {
 		}
 	}
 	return nil
-}
-
-// patchesOf returns the operations in a file that may remove or replace one of some settings.
-// Only Kustomize knows their target, so lockcheck does not apply them.
-func patchesOf(f *file, settings []candidate) (all []candidate) {
-	for _, s := range f.patches() {
-		if n := slices.IndexFunc(settings, func(c candidate) bool { return f.patchTouches(s, c) }); n >= 0 {
-			all = append(all, candidate{located: located{s, f}, match: match{option: settings[n].option}})
-		}
-	}
-	return all
-}
-
-func isEmbedded(s *configfile.Setting) bool { return strings.HasPrefix(s.Address.String(), "patches") }
-
-// patches returns the operations and directives, and the command lines and nulls of the strategic
-// merge patches: those inside a kustomization, and resources without an image.
-func (f *file) patches() (all []*configfile.Setting) {
-	complete := map[*configfile.Part]bool{}
-	for i := range f.Settings {
-		s := &f.Settings[i]
-		complete[s.Part] = complete[s.Part] || s.Key.Name == "image" || s.Key.Name == "selector"
-	}
-	for i := range f.Settings {
-		s := &f.Settings[i]
-		if s.Patches != nil {
-			all = append(all, s)
-			continue
-		}
-		replacesWhole := s.Null || s.Key.Name == "args" || s.Key.Name == "command"
-		inPartialResource := f.later && s.Part.Kind != "" && !complete[s.Part]
-		if replacesWhole && (isEmbedded(s) || inPartialResource) {
-			patch := *s
-			patch.Patches = configfile.ResourcePath(s.Address)
-			if len(patch.Patches) > 0 {
-				all = append(all, &patch)
-			}
-		}
-	}
-	return all
-}
-
-func (f *file) patchTouches(s *configfile.Setting, c candidate) bool {
-	return c.in != f && c.Part.Kind != "" && s.Touches(c.Setting)
-}
-
-func (v *view) doubtPatches() {
-	settings := slices.DeleteFunc(slices.Clone(v.kept[:min(len(v.kept), maxValues)]), func(c candidate) bool { return c.Part.Kind == "" || v.isGiven(*c.option) })
-	if len(settings) == 0 || len(v.files) == 1 {
-		return
-	}
-	resources := map[[2]string]*file{} // the first file of each
-	for _, f := range slices.Backward(v.files) {
-		for _, part := range f.outline.Parts() {
-			resources[[2]string{part.Kind, part.Name}] = f
-		}
-	}
-	for _, f := range v.files {
-		var lost []candidate
-		var first candidate
-		own := v.where(func(c candidate) bool { return c.in == f })
-		for _, s := range f.patches() {
-			// Unless a patch names its resource, the kustomization chooses that.
-			named := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || resources[[2]string{s.Part.Kind, s.Part.Name}] != f)
-			for _, c := range settings {
-				_, repeated := ofOption(slices.Concat(own, lost), c.option)
-				mayBeTarget := !named || s.Part.SameResource(c.Part)
-				if !repeated && mayBeTarget && f.patchTouches(s, c) {
-					if lost = append(lost, c); len(lost) == 1 {
-						first = candidate{located: located{s, f}, match: match{option: c.option}}
-					}
-				}
-			}
-		}
-		if lost != nil {
-			d := v.pinnable(first, "the patch may remove or replace "+lost[0].origin())
-			d.Answer = "check the output of `kustomize build` with --config -"
-			// A patch may also put in a value that lockcheck cannot attribute to the option.
-			d.lost, d.added = lost, []candidate{first}
-			v.addDoubt(d)
-		}
-	}
 }

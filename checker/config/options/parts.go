@@ -28,9 +28,22 @@ func (s *Settings) LineNames(given []File, line File) (names []string) {
 			break
 		}
 	}
-	return slices.DeleteFunc(names, func(text string) bool {
-		return slices.ContainsFunc(configfile.Steps(text), isNumber) || lineSelector.MatchString(text)
-	})
+	return slices.DeleteFunc(names, hasNumber)
+}
+
+func hasNumber(selector string) bool {
+	return slices.ContainsFunc(configfile.Steps(selector), isNumber) || lineSelector.MatchString(selector)
+}
+
+// lastingSelectors returns the selectors without a number that have a setting: its profile, its job, and
+// then the narrowest keys in code, whose locks are separate, or else the widest, whose options belong together.
+func (c candidate) lastingSelectors() []string {
+	keys := c.selectors(false)
+	if c.in.Code && c.Job == "" {
+		slices.Reverse(keys)
+	}
+	all := slices.Concat(c.Part.Profiles(), keys, []string{c.Key.Name})
+	return slices.DeleteFunc(all, func(text string) bool { return hasNumber(text) || strings.Contains(text, "$") })
 }
 
 // A Job is a job, or the default of all jobs, and the files with the selectors that check it.
@@ -71,7 +84,7 @@ func (s *Settings) Jobs(given []File) (all []Job, err error) {
 			}
 		}
 		c := g.settings[0]
-		text := r.selectorFor(c, others, true)
+		text := cmp.Or(r.selectorOfCall(g.settings, others), r.selectorFor(c, others, true))
 		if text == "" {
 			return nil, fmt.Errorf("%s: no selector tells %s from the other jobs; give it a name of its own", c.place(), phrase.Quote(g.name))
 		}
@@ -98,7 +111,7 @@ func (r *reader) jobGroups() (groups []*jobGroup) {
 		case !r.selection.keeps(c) || c.option.PerJob == nil:
 		case role == jobDefault:
 			hasDefault = true
-			add("default "+c.Address.Parent.String(), "default", c)
+			add("default "+c.mapping(), "default", c)
 		case role == inJob:
 			add("job "+c.Job, "job "+c.Job, c)
 		default:
@@ -117,6 +130,28 @@ func (r *reader) jobGroups() (groups []*jobGroup) {
 		}
 	}
 	return groups
+}
+
+// mapping names the call or mapping that holds a setting. In code, an address also depends on where the lines break.
+func (c candidate) mapping() string {
+	if c.in.Code {
+		return c.Key.Parent.String()
+	}
+	return c.Address.Parent.String()
+}
+
+// selectorOfCall returns the name of the call in code that has some defaults, if that selects them alone, or "".
+func (r *reader) selectorOfCall(defaults, unwanted []candidate) string {
+	first := defaults[0]
+	if !first.in.Code || first.job != jobDefault || first.Key.Parent == nil || first.Key.Parent.Name == "" {
+		return ""
+	}
+	text := first.Key.Parent.Name
+	selects := func(c candidate) bool { return r.selector(c.in, text).matches(c.Setting) }
+	if slices.ContainsFunc(unwanted, selects) {
+		return ""
+	}
+	return text
 }
 
 // standTogether reports whether one option is in every mapping that has any. Otherwise the

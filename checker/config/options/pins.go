@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/config/configfile"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
 
@@ -37,6 +38,9 @@ func Occurrences(ctx context.Context, checks []Reading, below Folder) (all []rep
 		for _, f := range r.files {
 			whole := *f // applyPins removes settings
 			given = append(given, &whole)
+		}
+		for _, o := range r.kustomizePlaces() {
+			places = append(places, place{Occurrence: o})
 		}
 		pinned := r.applyPins()
 		isRead := pinned.isRead()
@@ -205,18 +209,25 @@ func (r *reader) placesOf(settings []candidate) (all []place) {
 		}
 		own = r.withCalls(f, own)
 		own = append(own, r.inText(f, lines, own)...)
+		for i, p := range own {
+			own[i].InLayer = f.isLayer()
+			if p.candidate.Setting != nil {
+				own[i].Selectors = p.candidate.lastingSelectors()
+			}
+		}
 		slices.SortStableFunc(own, func(a, b place) int { return a.Line - b.Line })
 		all = append(all, own...)
 	}
 	return all
 }
 
-// withCalls adds the locks of a file that have no lease, and says since when gates pin the leases of the others.
+// withCalls adds the locks of a file that have no lease, and says which of the other places belong to a call.
 func (r *reader) withCalls(f *file, places []place) []place {
-	since := map[*configfile.Key]int{}
+	since, locks := map[*configfile.Key]int{}, map[*configfile.Key]lock{}
 	for _, l := range slices.Concat(r.locks, r.foreignLocks(f)) {
 		switch {
 		case l.in != f:
+			continue
 		case l.Lease == nil || l.option == nil:
 			value := cmp.Or(l.Written, leaseStates[l.State])
 			o := report.Occurrence{File: f.name, Key: f.placeKeys()[l.Key], Line: l.Line, Value: value, Selected: r.isSelected(l.call()), Since: report.PinsAllLocks}
@@ -226,9 +237,21 @@ func (r *reader) withCalls(f *file, places []place) []place {
 		default:
 			since[l.Lease.Key] = report.PinsLeases
 		}
+		locks[l.Key], locks[l.key] = l, l
+	}
+
+	isArgument := map[*configfile.Key]bool{}
+	for _, a := range argumentsOf(r.locks) {
+		isArgument[a.Key], isArgument[a.Twin] = true, true
+		since[a.Key] = report.PinsArguments
 	}
 	for i, p := range places {
+		l, isLock := locks[p.candidate.Key]
 		places[i].Since = cmp.Or(p.Since, since[p.candidate.Key])
+		places[i].IsLock, places[i].InLockCall = isLock, isLock || isArgument[p.candidate.Key]
+		if isLock {
+			places[i].LockKey = phrase.OneLine(l.LockKey)
+		}
 	}
 	return places
 }
@@ -330,11 +353,18 @@ func (f *file) placeKeys() map[*configfile.Key]string {
 			f.keys[s.Key] = numbered(values, f.placeName(s)+f.conditionsAt(s.Line))
 		}
 	}
+	var locks []lock
 	for _, call := range f.Locks {
 		if call.Lease != nil {
 			f.keys[call.Lease.Key] = numbered(values, f.placeName(call.Lease)+report.CallPlace+f.conditionsAround(call))
 		}
 		f.keys[call.Key] = numbered(values, f.placeName(&call.Setting)+", a lock"+f.conditionsAround(call))
+		locks = append(locks, lock{LockCall: call})
+	}
+	for _, a := range argumentsOf(locks) {
+		if a.Effect.Option != "" {
+			f.keys[a.Key] = numbered(values, f.placeName(a.Setting)+report.CallPlace+f.conditionsAround(a.lock.LockCall))
+		}
 	}
 	return f.keys
 }

@@ -49,6 +49,9 @@ func (r *reader) noOptions() error {
 		}
 	}
 	remedy := "give the file that sets one"
+	if slices.ContainsFunc(r.files, func(f *file) bool { return f.HasSample }) {
+		remedy = configfile.SampleKey + " is only a sample, so " + remedy
+	}
 	if other := r.otherProduct(); other != "" {
 		remedy = other
 	} else if hint != "" {

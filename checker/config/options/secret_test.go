@@ -45,6 +45,12 @@ var plantedAddresses = []string{
 	"redis://:" + strings.Repeat("hunter2", 40) + "@db",
 	"jdbc:mysql://db/app?user=app&password=hunter2",
 	"Server=db;Password=hunter2;Database=app",
+	"Server=db;Uid=app;Password = hunter2;Pooling",
+	"Server = db; Password =hunter2;",
+	"Server=db;Pwd= hunter2;x",
+	"Server=db;Password=my hunter2;",
+	"db:6379,password = hunter2,",
+	"user = app & password = hunter2&",
 }
 
 // everythingSaid returns all that reading a file tells its caller, also about a file beside it.

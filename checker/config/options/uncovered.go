@@ -17,7 +17,10 @@ import (
 // A result is about one lease. This file makes a [Doubt] of each lock that has
 // another. It refuses files in which no lock has a lease to check.
 
-const neverExpiresRemedy = "check row-lease --expiry never"
+const (
+	neverExpiresRemedy = "check row-lease --expiry never"
+	oneCommandRemedy   = "set both in one command"
+)
 
 // problem returns what keeps a lock from having the lease that is checked, as the rest of a
 // sentence that begins with its name.
@@ -37,6 +40,8 @@ func (v *view) problem(l lock) string {
 		return fmt.Sprintf("has no %s, so it is renewed with a lease of %s", argument, l.Spec.DefaultOption)
 	case v.usesDefault(l):
 		return fmt.Sprintf("has no %s, so it gets the default", argument)
+	case l.ExpiredAt > 0:
+		return fmt.Sprintf("gets its expiry in a second command, on line %d, so a crash between the two leaves it stuck", l.ExpiredAt)
 	case l.State == configfile.LeaseSetLater && l.SetAt != l.Line:
 		return fmt.Sprintf("has no lease in its call, but line %d may set one", l.SetAt)
 	case l.State == configfile.LeaseSetLater:
@@ -99,6 +104,8 @@ func (v *view) requireLease() error {
 		remedy, flag = l.Spec.ToSetLease+", or for such a lock "+neverExpiresRemedy, ""
 	case l.neverExpires():
 		remedy, flag = "give it a lease, or for such a lock "+neverExpiresRemedy, "" // a flag would only hide that
+	case l.ExpiredAt > 0:
+		remedy = oneCommandRemedy
 	case l.mayNeverExpire(): // a wrapper has its own name and unit for the lease
 		remedy, flag = "for a lock without one, "+neverExpiresRemedy, l.option.Flag
 	case l.Spec.Missing == specs.NeverExpires:
@@ -143,6 +150,7 @@ func (v *view) reportLocks() error {
 	}
 	v.doubtForeignLocks(covered)
 	v.doubtCalls()
+	v.doubtArguments()
 	if err := v.doubtPossibleLeases(covered); err != nil {
 		return err
 	}
@@ -288,7 +296,14 @@ func (v *view) doubtLocks(locks, covered []lock) {
 			d.Sources = []report.Source{lease.source()}
 		}
 	case l.neverExpires():
-		d.Remedy = cmp.Or(l.Spec.ToSetLease, "give it a lease")
+		d.Remedy, d.isBug = cmp.Or(l.Spec.ToSetLease, "give it a lease"), true
+		if d.Answer == "" {
+			d.Answer = checkAlone("the other lock", v.selectingNamedLease(locks))
+		}
+	case l.ExpiredAt > 0: // doubtUnmodelled names the bug, in the checks that it affects
+		d.Why = fmt.Sprintf("%s: %s gets its lease in a second command, on line %d, which is not read", l.call().place(), l.name(), l.ExpiredAt)
+		d.Answer = alternatives(oneCommandRemedy, "give the lease with "+v.flagFor(l, v.leaseFlag(l)), d.Answer)
+		d.Affects = specs.Safety
 	default:
 		d.Answer = alternatives("give its lease with "+v.flagFor(l, v.leaseFlag(l)), d.Answer)
 	}

@@ -1,7 +1,6 @@
 package options
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,15 +33,11 @@ func (r *reader) noteUncheckedCode() {
 // its errors name none, and it has to precede those that do.
 func (v *view) rejectOtherLocks() error {
 	for _, l := range v.selectedLocks {
-		switch l.Misuse {
-		case configfile.SharedValue:
-			return l.call().errorf("%s has a constant %s, with which a second client acquires it at once; remove that option, or give each hold a random value",
-				l.name(), l.Spec.UniqueOption)
-		case configfile.IgnoredOptions:
+		if l.Misuse == configfile.IgnoredOptions {
 			return l.call().errorf("%s, so it is not the modelled lock; write them as in %s", l.ignoredOptions(), l.Client.Example)
 		}
 	}
-	return nil
+	return v.rejectConstant()
 }
 
 // ignoredOptions returns the clause about a lock whose client does not accept its options.
@@ -112,19 +107,22 @@ func (v *view) doubtRenewal(l, renewal lock) {
 
 // doubtUnmodelled adds what the files show beyond the model.
 func (v *view) doubtUnmodelled() {
-	// Without a flag for its lease, such a lock is in doubt anyway.
-	if i := slices.IndexFunc(v.selectedLocks, func(l lock) bool { return l.ExpiredAt > 0 && v.isGiven(*l.option) }); i >= 0 {
-		l := v.selectedLocks[i]
-		d := v.pinnable(l.call(), fmt.Sprintf("%s gets its expiry in a second command, on line %d, so a crash between the two leaves it stuck", l.name(), l.ExpiredAt))
-		d.Affects, d.Remedy = specs.Expiry, "set both in one command"
-		v.addDoubt(d)
+	for _, l := range v.selectedLocks {
+		if l.ExpiredAt > 0 && len(v.Doubts) < maxValues {
+			d := v.pinnable(l.call(), l.name()+" "+v.problem(l))
+			d.Affects, d.Remedy, d.isBug = specs.Expiry, oneCommandRemedy, true
+			v.addDoubt(d)
+		}
 	}
 
+	doubts := map[*specs.Uncovered]int{}
 	for _, f := range v.files {
 		isUnselected := v.unselectedHolders(f)
 		for _, use := range slices.Concat(f.Uncovered, v.uncoveredKeys(f)) {
-			if use.IsOf(v.product) && !isUnselected[use.Holder] && len(v.Doubts) <= maxValues {
-				v.doubtFeature(f, use)
+			if use.IsOf(v.product) && !isUnselected[use.Holder] && doubts[use.Uncovered] < maxValues {
+				before := len(v.Doubts)
+				v.addDoubt(v.featureDoubt(candidate{located: located{&use.Setting, f}}, use.Uncovered, use.Holder))
+				doubts[use.Uncovered] += len(v.Doubts) - before
 			}
 		}
 	}
@@ -154,7 +152,7 @@ func (v *view) uncoveredKeys(f *file) (uses []configfile.UncoveredUse) {
 	}
 
 	for _, s := range f.Settings {
-		if feature := features[Fold(s.Key.String())]; feature != nil {
+		if feature := features[Fold(s.Key.String())]; feature != nil && !slices.Contains(feature.Defaults, s.Value) {
 			uses = append(uses, configfile.UncoveredUse{Uncovered: feature, Setting: s})
 		}
 	}
@@ -177,19 +175,18 @@ func (v *view) unselectedHolders(f *file) map[string]bool {
 	return holders
 }
 
-func (v *view) doubtFeature(f *file, use configfile.UncoveredUse) {
-	at := candidate{located: located{&use.Setting, f}}
-	d := v.pinnable(at, use.Key.Name+" "+use.Does)
-	d.Affects, d.Feature, d.Remedy = use.Affects, use.Uncovered, use.Advice
+func (v *view) featureDoubt(at candidate, feature *specs.Uncovered, holder string) Doubt {
+	d := v.pinnable(at, at.Key.Name+" "+feature.Does)
+	d.Affects, d.Feature, d.Remedy = feature.Affects, feature, feature.Advice
 	switch {
-	case use.Uncovered.Value != "":
-		d.Answer = "add --" + use.Flag + " " + use.Uncovered.Value
-	case use.Flag != "":
-		d.Answer = "give yours with --" + use.Flag
+	case feature.Value != "":
+		d.Answer = "add --" + feature.Flag + " " + feature.Value
+	case feature.Flag != "":
+		d.Answer = "give yours with --" + feature.Flag
 	default:
-		d.Answer = cmp.Or(checkAlone("another lock", v.selectingBeside(at, use.Holder)), "to leave it out, give the settings as flags in place of --config")
+		d.Answer = v.leavingOut(at, holder)
 	}
-	v.addDoubt(d)
+	return d
 }
 
 // selectingBeside returns the files that select a lock outside the function of a feature, or nil.

@@ -47,7 +47,7 @@ var keyedCalls = []scenario{
 	one("redsync", "a.go", `rs.NewMutex("a job", redsync.WithExpiry(time.Minute))`, `--ttl 1m | its key is "a job"`),
 	one("redlock-rb", "a.rb", `m.lock("job:#{id}", 9000)`, "--ttl 9s | its key is job:*"),
 	nodeRedlock("redlock.acquire([`job:${id}`], 9000)", "--ttl 9000ms | its key is job:*"),
-	laravel(`Cache::lock("job:$id:" . $part, 9, 'hunter2');`, "--ttl 9s | its key is job:*:*"),
+	laravel(`Cache::lock("job:$id:" . $part, 9, 'hunter2');`, "?a.php:1: owner | its key is job:*:*"),
 	redisPy("from redis.lock import Lock\nLock(r, 'job', 9)", "--ttl 9s | its key is job"),
 	redisPy("r.lock('a', 5)\nr.lock('b', 9)", "?a.py:2: this lock has a lease of 9s (key b) | its key is a"),
 }
@@ -81,7 +81,7 @@ var misusedCalls = func() []scenario {
 		js(strings.Replace(connected, "()", "({legacyMode: true})", 1)+"r.set(k, t, 'NX', 'EX', 9)", "?a.js:4:"+maybeIgnored),
 		js(connected+"function f(other) { other.set(k, t, 'NX', 'EX', 9) }", "?a.js:4:"+maybeIgnored),
 		js(connected+"r.set(k, t, {NX: true, EX: 9})", "--ttl 9s | !caveat"),
-		js(connected+"r.set(commandOptions({isolated: true}), k, t, {NX: true, EX: 9})", "--ttl 9s | !caveat"),
+		js(connected+"r.set(commandOptions({isolated: true}), k, t, {NX: true, EX: 9})", "?a.js:4: | cannot see | !does not accept"),
 		js(connected+"r.set(k, t, {condition: 'NX', expiration: {type: 'EX', value: 9}})", "--ttl 9s | !caveat"),
 		js(connected+"r.sendCommand(['SET', k, t, 'NX', 'EX', '9'])", "--ttl 9s | !caveat"),
 		js(nodeClient+"await r.connect()\nr.set(k, t, 'NX', 'EX', 9)", "--ttl 9s | !caveat"),
@@ -100,7 +100,7 @@ var misusedCalls = func() []scenario {
 		obtain(`o := &redislock.Options{Token: "hunter2"}`, "o", "a.go:2:"+shared),
 		obtain(`o := &redislock.Options{Token: "hunter2"}; o.Token = random()`, "o", "--ttl 1m"),
 		obtain("", `&redislock.Options{Token: ""}`, "--ttl 1m | !caveat"),
-		obtain("", `&redislock.Options{Token: "job-" + random()}`, "--ttl 1m | !caveat"),
+		obtain("", `&redislock.Options{Token: "job-" + random()}`, "--ttl 1m | Token lets in every client | affects: safety"),
 		obtain("", `&redislock.Options{Metadata: "hunter2"}`, "--ttl 1m | !caveat"),
 	}
 }()
@@ -168,6 +168,9 @@ var uncoveredUses = []scenario{
 	one("redis-semaphore", "a.js", "new Mutex(c, k, {retryInterval: 8000})", "a.js:1: retryInterval"),
 	one("symfony", "a.php", "<?php $lock->acquireRead();", "a.php:1: acquireRead"),
 	one("redsync", "a.go", "f(redsync.WithRetryDelay(d))\nf(redsync.WithRetryDelayFunc(g))", "a.go:1: WithRetryDelay "),
+	one("redsync", "a.go", "f(redsync.SetRetryDelay(d))", "a.go:1: SetRetryDelay "),
+	one("redsync", "a.go", "o = append(o, redsync.WithGenValueFunc(os.Hostname))", "a.go:1: WithGenValueFunc"),
+	nodeRedlock("new Redlock(clients, {driftFactor: 0})", "a.ts:1: driftFactor"),
 	one("redsync", "a.go", "f(redsync.WithSetNXOnExtend())", "a.go:1: WithSetNXOnExtend"),
 	one("redsync", "a.go", "f(redsync.WithDriftFactor(0))", "a.go:1: WithDriftFactor"),
 	one("redsync", "a.go", "f(redsync.WithTimeoutFactor(1))", "a.go:1: WithTimeoutFactor"),
@@ -198,6 +201,9 @@ func TestUncoveredNames(t *testing.T) {
 	for _, s := range []scenario{
 		redisson("new ReentrantReadWriteLock().readLock().lock();", "another library's"),
 		nodeRedlock("http({retryDelay: 5000})", "another library's"),
+		nodeRedlock("new Redlock(clients, {\n  driftFactor: 0.01\n})", "at its default"),
+		nodeRedlock("const driftFactor = 0.01\nnew Redlock(clients, {driftFactor})", "at its default"),
+		one("redsync", "a.go", "f(redsync.WithTimeoutFactor(0.05))", "at its default"),
 		one("redis-semaphore", "a.yaml", "lock: {lockTimeout: 9000}\nhttp: {retryInterval: 8000}", "another library's"),
 		redisson("// getFairLock(a)\nlog(\"getFairLock(a)\");", "no code"),
 		redisson("f(redsync.WithRetryDelay(d));", "another product's"),
