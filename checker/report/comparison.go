@@ -138,10 +138,48 @@ type Difference struct {
 	// At is set for a pin. It is the place that differs, or its pin if that place is gone. Name is
 	// then the file and key, Want the pin or empty, and Got the pin that fits, "new" or "gone".
 	At Place
+	// Trial is set for a pin whose place has a new or changed value.
+	Trial *PinTrial
 	// With holds further flags, if the difference is that of a [checker.Variation].
 	With string
 	// Cell has the parts of Want and Got, if both are outcomes of a table's cell.
 	Cell CellChange
+}
+
+// A PinTrial says how a check would end if it read a value that its pins keep out.
+type PinTrial struct {
+	Check *Compared // the worst of those that would read it; nil if none can
+	// Obstacle says why --update-pins=read cannot make a check read it, or is empty.
+	Obstacle string
+}
+
+// Fails reports whether a gate would not pass with the value, or cannot tell. t may be nil.
+func (t *PinTrial) Fails() bool {
+	return t != nil && (t.Check == nil || t.Check.Failed() || t.Check.Open())
+}
+
+// Verdict returns that of the check in lower case, or "" if it has none. t may be nil.
+func (t *PinTrial) Verdict() string {
+	if t == nil || t.Check == nil {
+		return ""
+	}
+	return t.Check.Verdict()
+}
+
+// String returns a clause with the verdict, or the reason why there is none.
+func (t *PinTrial) String() string {
+	switch {
+	case t.Check == nil:
+		return "it cannot be checked: " + t.Obstacle
+	case t.Check.Report == nil:
+		return "it cannot be checked: " + t.Check.Skipped
+	}
+	return "with it the check is " + strings.ToUpper(t.Verdict())
+}
+
+// CanBeRead reports whether --update-pins=read makes a check read the place: it is new, or has changed to a value that fails.
+func (d Difference) CanBeRead() bool {
+	return d.Trial != nil && d.Trial.Obstacle == "" && (d.Got == PinNew || d.Trial.Fails())
 }
 
 // A CellChange says how the outcome of a cell differs from its baseline.
@@ -186,13 +224,17 @@ const (
 )
 
 func (d Difference) pinText() string {
-	switch d.Got {
-	case PinNew:
-		return d.Name + " is new"
-	case PinGone:
-		return d.Name + " is gone"
+	text := fmt.Sprintf("%s is pinned as %q, but is now %q", d.Name, d.Want, d.Got)
+	if d.Got == PinNew || d.Got == PinGone {
+		text = d.Name + " is " + d.Got
 	}
-	return fmt.Sprintf("%s is pinned as %q, but is now %q", d.Name, d.Want, d.Got)
+	switch {
+	case d.Trial != nil:
+		text += ", and " + d.Trial.String()
+	case strings.HasSuffix(d.Name, KustomizePlace):
+		text += ", so a patch that the check reads may no longer apply"
+	}
+	return text
 }
 
 // Unabridged returns the check with its full report. It does not change c, so

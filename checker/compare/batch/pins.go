@@ -2,7 +2,6 @@ package batch
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -30,6 +29,7 @@ type pinGroup struct {
 
 	skip    func(name string) bool // the files that the search for places leaves out
 	caveats report.CaveatList      // of the last such search
+	read    map[pinID]bool         // see setRead
 }
 
 // A pinID names a place by its file, relative to the suite, and its key.
@@ -82,19 +82,25 @@ func (g *pinGroup) stored() map[pinID]string {
 
 // setRead tells the group's checks which places the program reads, so that they do not guess.
 func (g *pinGroup) setRead(read map[pinID]bool) {
+	g.read = read
 	for _, i := range g.members {
-		files := slices.Clone(g.checks[i].Request.ConfigFiles) // other checks may share the list
-		for n, file := range files {
-			name := g.relativePath(plan.SplitConfig(file).Name)
-			files[n].Pins = map[string]bool{}
-			for id, isRead := range read {
-				if id.file == name {
-					files[n].Pins[id.key] = isRead
-				}
+		g.checks[i].Request.ConfigFiles = g.withPins(g.checks[i].Request.ConfigFiles, read)
+	}
+}
+
+// withPins returns a copy of some files in which each says which of its places are read.
+func (g *pinGroup) withPins(files []request.ConfigFile, read map[pinID]bool) []request.ConfigFile {
+	files = slices.Clone(files)
+	for n, file := range files {
+		name := g.relativePath(plan.SplitConfig(file).Name)
+		files[n].Pins = map[string]bool{}
+		for id, isRead := range read {
+			if id.file == name {
+				files[n].Pins[id.key] = isRead
 			}
 		}
-		g.checks[i].Request.ConfigFiles = files
 	}
+	return files
 }
 
 // findPlaces searches the checks' files and the suite's folder for the protocol's options. It sets g.caveats.
@@ -159,23 +165,31 @@ func isNew(place report.Occurrence, pin string) bool {
 // applyPins makes the checks read the places that are pinned as read, and returns today's places.
 // choice decides the new places, as for [Batch.Repin]. If it is empty, they are not read.
 func (g *pinGroup) applyPins(ctx context.Context, choice string) ([]report.Occurrence, error) {
-	read := map[pinID]bool{}
-	for id, pin := range g.stored() {
-		read[id] = pin == suite.Read
-	}
+	read := g.storedAsRead()
 	g.setRead(read)
 	found, err := g.findPlaces(ctx)
 	if err != nil {
 		return nil, err
 	}
+	g.hideSecrets(found)
+	g.followMoves(found)
 
 	// That search guessed at the new places, so it must be repeated once they are decided.
-	decided := g.decideNewPlaces(found, read, choice)
+	decided := g.decideNewPlaces(found, g.storedAsRead(), choice)
 	if maps.Equal(decided, read) {
 		return found, nil
 	}
 	g.setRead(decided)
 	return g.findPlaces(ctx)
+}
+
+// storedAsRead says of each stored pin whether its place is read.
+func (g *pinGroup) storedAsRead() map[pinID]bool {
+	read := map[pinID]bool{}
+	for id, pin := range g.stored() {
+		read[id] = pin == suite.Read
+	}
+	return read
 }
 
 // decideNewPlaces returns a copy of read that also says whether each new place is read.
@@ -210,38 +224,47 @@ func (g *pinGroup) decideNewPlaces(found []report.Occurrence, read map[pinID]boo
 }
 
 // differences compares today's places with the stored pins, and returns those that are new, changed or gone.
-func (g *pinGroup) differences(found []report.Occurrence) (all []report.Difference) {
+// Each that has a value gets a [report.PinTrial].
+func (g *pinGroup) differences(ctx context.Context, found []report.Occurrence) (all []report.Difference) {
 	unmatched := g.stored()
+	trials := g.tryChanges(ctx, found)
 	add := func(id pinID, at report.Place, got string) {
 		all = append(all, report.Difference{
 			Severity: report.Error, From: "suite", Kind: "pin",
-			Name: id.String(), Want: unmatched[id], Got: got, At: at,
+			Name: id.String(), Want: unmatched[id], Got: got, At: at, Trial: trials[id],
 		})
 	}
 
 	for _, place := range found {
 		id := g.idOf(place)
 		at := report.Place{File: place.File, Line: place.Line, Column: 1}
-		stored := unmatched[id]
-		stillRead := stored == suite.Read && place.Read
-		current := pinOf(place, stillRead)
-		switch {
-		case place.IsDoubt && stored == "": // the check is not SAFE if it matters
-		case isNew(place, stored):
-			add(id, at, report.PinNew)
-		case current != stored:
-			add(id, at, current)
+		if got := changeOf(place, unmatched[id]); got != "" {
+			add(id, at, got)
 		}
 		delete(unmatched, id)
 	}
 
 	for _, pin := range g.gate.Pins { // in the suite's order
-		id := pinID{pin.File, pin.Key}
-		if pin.Protocol == g.protocol && unmatched[id] != "" {
+		id := idOfPin(pin)
+		isCured := strings.HasSuffix(pin.Key, report.DoubtPlace) // the gate is only surer without it
+		if pin.Protocol == g.protocol && unmatched[id] != "" && !isCured && !isObsolete(pin) {
 			add(id, pin.At, report.PinGone)
 		}
 	}
 	return all
+}
+
+// changeOf returns [report.PinNew], the pin that fits a place in place of the stored one, or "" if that fits.
+func changeOf(place report.Occurrence, stored string) string {
+	current := pinOf(place, stored == suite.Read && place.Read)
+	switch {
+	case place.IsDoubt && stored == "": // the check is not SAFE if it matters
+	case isNew(place, stored):
+		return report.PinNew
+	case current != stored:
+		return current
+	}
+	return ""
 }
 
 // comparePins applies the suite's pins, and compares them with today's files. Only the first check
@@ -268,11 +291,10 @@ func (b *Batch) comparePins(ctx context.Context) (errs suite.ErrorList) {
 			b.checks[first].Caveats = group.caveats
 			for _, place := range found {
 				if group.predatesPlace(place) {
-					const warning = "%s:%d: this lock has no pin yet; add it with lockcheck compare %s --update-pins"
-					b.pinWarnings = append(b.pinWarnings, fmt.Sprintf(warning, place.File, place.Line, phrase.Shell(gate.File)))
+					b.pinWarnings = appendNew(b.pinWarnings, missingPinWarning(place, gate))
 				}
 			}
-			b.Comparison.Checks[first].Differences = group.differences(slices.DeleteFunc(found, group.predatesPlace))
+			b.Comparison.Checks[first].Differences = group.differences(ctx, slices.DeleteFunc(found, group.predatesPlace))
 		}
 	}
 	return errs

@@ -5,48 +5,75 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
 
+// ConfigEdits returns the changes to the checks of one suite file with which they read the places that
+// are new, or that are ignored and have changed to a value that fails. The batch cannot run afterwards.
+func (b *Batch) ConfigEdits(ctx context.Context, gate suite.Gate) (edits []suite.ConfigEdit) {
+	for _, group := range b.pinGroups(gate) {
+		found, differences := group.today(ctx)
+		isLeftIgnored := func(place report.Occurrence) bool {
+			return slices.ContainsFunc(differences, func(d report.Difference) bool { return d.Name == group.idOf(place).String() && !d.CanBeRead() })
+		}
+		for _, c := range group.changes(slices.DeleteFunc(found, isLeftIgnored)) {
+			for _, p := range c.placements {
+				if edit, isNeeded := group.editOf(p); isNeeded {
+					edits = group.withEdit(edits, edit, p)
+				}
+			}
+		}
+	}
+	return edits
+}
+
+// withEdit adds an edit once, although the checks of a matrix share their entry. A check that has changed
+// keeps its new files for the next edit.
+func (g *pinGroup) withEdit(edits []suite.ConfigEdit, edit suite.ConfigEdit, p placement) []suite.ConfigEdit {
+	for i, earlier := range edits {
+		switch {
+		case earlier.Line != edit.Line || earlier.CopyFor != edit.CopyFor:
+		case slices.Equal(earlier.Files, edit.Files):
+			return edits
+		case !p.isCopy:
+			edits[i].Files = appendNew(earlier.Files, edit.Files[len(edit.Files)-1])
+			return edits
+		}
+	}
+	return append(edits, edit)
+}
+
+// today returns the places and their differences as a run of the gate finds them, or nil after an error.
+func (g *pinGroup) today(ctx context.Context) ([]report.Occurrence, []report.Difference) {
+	if !g.gate.Pinned {
+		return nil, nil
+	}
+	g.skip = gitIgnored(ctx, g.gate.File, nil)
+	found, err := g.applyPins(ctx, "")
+	if err != nil {
+		return nil, nil
+	}
+	found = slices.DeleteFunc(found, g.predatesPlace)
+	return found, g.differences(ctx, found)
+}
+
 // Repin returns the pins that fit one file of the suite today. choice is [suite.Read] or
 // [suite.Ignored] for the new places, and may be empty if there are none. One change can add both
 // kinds of place, so a warning names each that gets the other pin. A file without pins gets
-// lockcheck's guess. Only the choice [suite.Ignored] pins a place that is in doubt; otherwise a warning
-// has the doubt's line. The batch cannot run afterwards.
+// lockcheck's guess. Only the choice [suite.Ignored] pins a place that is in doubt. A warning names each
+// doubt, and each accepted change that fails or cannot be checked. The batch cannot run afterwards.
 func (b *Batch) Repin(ctx context.Context, gate suite.Gate, choice string) (pins []suite.Pin, warnings []string, err error) {
 	review := pinReview{choice: choice}
 	for _, group := range b.pinGroups(gate) {
-		found, err := group.placesToPin(ctx, choice)
+		own, err := group.repin(ctx, &review)
 		if err != nil {
 			return nil, nil, err
 		}
-
-		stored, doubts := group.stored(), group.doubts()
-		for _, d := range doubts {
-			warning := d.Text + ". If that does not apply, say so with lockcheck compare " + phrase.Shell(gate.File) + " --update-pins=ignored"
-			if choice != suite.Ignored && !slices.Contains(review.warnings, warning) {
-				review.warnings = append(review.warnings, warning)
-			}
-		}
-		for _, place := range found {
-			id := group.idOf(place)
-			inDoubt := !place.Read && slices.ContainsFunc(doubts, func(d report.Doubt) bool { return d.IsAbout(place) })
-			awaitsAnswer := inDoubt && choice != suite.Ignored
-			if isNew(place, stored[id]) && (awaitsAnswer || place.IsDoubt && !inDoubt) {
-				continue
-			}
-			userDecides := gate.Pinned && !place.Template
-			if userDecides {
-				if err := review.check(group, place, stored[id]); err != nil {
-					return nil, nil, err
-				}
-			}
-			value := suite.Value{Text: pinOf(place, place.Read)}
-			pins = append(pins, suite.Pin{Protocol: group.protocol, File: id.file, Key: id.key, Value: value})
-		}
+		pins = append(pins, own...)
 	}
 
 	// The user says that the program reads a new place, but no check can read any of them.
@@ -54,6 +81,56 @@ func (b *Batch) Repin(ctx context.Context, gate suite.Gate, choice string) (pins
 		return nil, nil, fmt.Errorf("%w, or give --update-pins=ignored", review.firstUnread)
 	}
 	return pins, review.warnings, nil
+}
+
+func (g *pinGroup) repin(ctx context.Context, review *pinReview) (pins []suite.Pin, err error) {
+	_, differences := g.today(ctx)
+	if review.choice == suite.Read { // an ignored value that now fails counts as new
+		g.gate.Pins = slices.DeleteFunc(slices.Clone(g.gate.Pins), func(pin suite.Pin) bool {
+			isItsChange := func(d report.Difference) bool { return d.Name == idOfPin(pin).String() && d.CanBeRead() }
+			return pin.Protocol == g.protocol && slices.ContainsFunc(differences, isItsChange)
+		})
+	}
+	found, err := g.placesToPin(ctx, review.choice)
+	if err != nil {
+		return nil, err
+	}
+
+	stored, doubts := g.stored(), g.doubts()
+	review.noteDoubts(doubts, g.gate)
+	for _, place := range found {
+		id := g.idOf(place)
+		inDoubt := !place.Read && slices.ContainsFunc(doubts, func(d report.Doubt) bool { return d.IsAbout(place) })
+		awaitsAnswer := inDoubt && review.choice != suite.Ignored
+		if isNew(place, stored[id]) && (awaitsAnswer || place.IsDoubt && !inDoubt) {
+			differences = withoutPlace(differences, id)
+			continue
+		}
+		userDecides := g.gate.Pinned && !place.Template
+		if userDecides {
+			if err := review.check(g, place, stored[id]); err != nil {
+				return nil, err
+			}
+		}
+		if place.Read {
+			differences = withoutPlace(differences, id)
+		}
+		value := suite.Value{Text: pinOf(place, place.Read)}
+		pins = append(pins, suite.Pin{Protocol: g.protocol, File: id.file, Key: id.key, Value: value, LockKey: place.LockKey})
+	}
+	review.noteAccepted(differences)
+	return pins, nil
+}
+
+func withoutPlace(differences []report.Difference, id pinID) []report.Difference {
+	return slices.DeleteFunc(differences, func(d report.Difference) bool { return d.Name == id.String() })
+}
+
+func appendNew(list []string, text string) []string {
+	if slices.Contains(list, text) {
+		return list
+	}
+	return append(list, text)
 }
 
 // placesToPin returns today's places, each marked as read or not by the stored pins and the user's
@@ -83,6 +160,30 @@ type pinReview struct {
 	warnings      []string
 	readsNewPlace bool  // a check reads a new place, as the user chose
 	firstUnread   error // about the first new place that no check reads, although the user chose that
+}
+
+// noteDoubts names the doubts that the update leaves open, or accepts.
+func (r *pinReview) noteDoubts(doubts []report.Doubt, gate suite.Gate) {
+	for _, d := range doubts {
+		warning := d.Text + ". If that does not apply, say so with lockcheck compare " + phrase.Shell(gate.File) + " --update-pins=ignored"
+		if r.choice == suite.Ignored {
+			warning = "the gate now ignores this doubt: " + d.Text
+		}
+		r.warnings = appendNew(r.warnings, warning)
+	}
+}
+
+// noteAccepted names the changes that the update accepts unread, although they fail or may.
+func (r *pinReview) noteAccepted(differences []report.Difference) {
+	for _, d := range differences {
+		switch {
+		case d.Trial.Fails():
+			r.warnings = append(r.warnings, fmt.Sprintf("the gate now ignores %s, although %s", d.Name, d.Trial))
+		case d.Trial == nil && d.Want != suite.Read && !strings.HasSuffix(d.Want, outsideChecks):
+			const warning = "the gate accepts the change to %s unchecked; if it is in a template or for Kustomize, compare the rendered output"
+			r.warnings = append(r.warnings, fmt.Sprintf(warning, d.Name))
+		}
+	}
 }
 
 // check compares a place with its stored pin and the user's choice. It returns an error if the

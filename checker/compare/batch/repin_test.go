@@ -24,6 +24,12 @@ func startGate(t *testing.T, gate, code string) {
 func updatePins(t *testing.T, choice string) []string {
 	t.Helper()
 	s, b := loadGate(t)
+	if choice == suite.Read {
+		text, _, err := suite.WithConfigs([]byte(readFile(t, "lockcheck.yaml")), b.ConfigEdits(t.Context(), s.Gates[0]))
+		must(t, err)
+		writeFile(t, "lockcheck.yaml", string(text))
+		s, b = loadGate(t)
+	}
 	pins, warnings, err := b.Repin(t.Context(), s.Gates[0], choice)
 	must(t, err)
 	text, err := suite.WithPins([]byte(readFile(t, "lockcheck.yaml")), pins)
@@ -57,7 +63,7 @@ func TestOnlyTheUserPinsADoubtAway(t *testing.T) {
 			}
 			expectNoPass(t, "without an answer")
 
-			if warnings := updatePins(t, suite.Ignored); warnings != nil {
+			if warnings := updatePins(t, suite.Ignored); len(warnings) != 1 || !strings.Contains(warnings[0], "now ignores") {
 				t.Errorf("the answer has the warnings %q", warnings)
 			}
 			expectGate(t, "after the answer", "passes", 0)

@@ -60,3 +60,14 @@ func commentOf(line string) string {
 	}
 	return ""
 }
+
+// withoutTrailingComments drops the last lines that are blank or comments, because they belong to what follows.
+func withoutTrailingComments(lines []string) []string {
+	for len(lines) > 1 {
+		if last := strings.TrimSpace(lines[len(lines)-1]); last != "" && last[0] != '#' {
+			break
+		}
+		lines = lines[:len(lines)-1]
+	}
+	return lines
+}

@@ -29,7 +29,7 @@ type Gate struct {
 const (
 	pinsVersionKey = "pins-version"
 	// PinsVersion is the one that this release writes.
-	PinsVersion = report.PinsAllLocks
+	PinsVersion = report.PinsArguments
 )
 
 // PinsVersionLine is the line that [WithPins] writes for it.
@@ -39,6 +39,18 @@ var PinsVersionLine = pinsVersionKey + ": " + strconv.Itoa(PinsVersion)
 type Pin struct {
 	Protocol, File, Key string // File is relative to the suite
 	Value                      // [Read], or [Ignored] and what stands there
+	// LockKey is the key of the place's lock call, if any. It tells a call that has moved from another one.
+	LockKey string
+}
+
+const lockKeyMark = ", key "
+
+// Written returns the pin's text in a suite.
+func (p Pin) Written() string {
+	if p.LockKey == "" {
+		return p.Text
+	}
+	return p.Text + lockKeyMark + p.LockKey
 }
 
 // The words with which a pin begins.
@@ -47,7 +59,7 @@ const (
 	Ignored = "ignored"
 )
 
-var pinPattern = regexp.MustCompile(`^(read|ignored( [^\n]*)?)$`)
+var pinPattern = regexp.MustCompile(`^(read(, key [^\n]+)?|ignored( [^\n]*)?)$`)
 
 func (g *Gate) readExclude(r *reader) func(_, n *yaml.Node) {
 	return func(_, n *yaml.Node) {
@@ -65,7 +77,8 @@ func (g *Gate) readPins(r *reader) func(_, n *yaml.Node) {
 			r.mapping(files, "pins", func(file, keys *yaml.Node) {
 				r.mapping(keys, "pins", func(key, value *yaml.Node) {
 					if v, ok := r.text(value, "pins", pinPattern, "read or ignored"); ok {
-						g.Pins = append(g.Pins, Pin{protocol.Value, file.Value, key.Value, Value{v.Text, r.at(key)}})
+						text, lockKey, _ := strings.Cut(v.Text, lockKeyMark)
+						g.Pins = append(g.Pins, Pin{protocol.Value, file.Value, key.Value, Value{text, r.at(key)}, lockKey})
 					}
 				})
 			})
@@ -95,7 +108,7 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 	block := &yaml.Node{Kind: yaml.MappingNode}
 	below(block, "pins")
 	for _, p := range pins {
-		*below(block, "pins", p.Protocol, p.File, p.Key) = yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: p.Text}
+		*below(block, "pins", p.Protocol, p.File, p.Key) = yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: p.Written()}
 	}
 	var encoded bytes.Buffer
 	e := yaml.NewEncoder(&encoded)
@@ -123,9 +136,7 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 			}
 		}
 	}
-	for end > start+1 && (strings.TrimSpace(lines[end-1]) == "" || strings.TrimSpace(lines[end-1])[0] == '#') { // these belong to the next key
-		end--
-	}
+	end = start + len(withoutTrailingComments(lines[start:end]))
 	if start == last {
 		written = "\n" + pinsComment + written
 	} else if written, err = withComments(written, strings.Join(lines[start:end], "")); err != nil {

@@ -6,7 +6,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/describe"
 )
 
@@ -18,22 +17,6 @@ func Diagnosed(c *report.Compared, path func(string) string) describe.Diagnosed 
 // Invalid reports whether the check could not run because of its config files.
 func (f Finding) Invalid() bool {
 	return f.Check.Report == nil && f.Check.Diagnosis != nil && !f.IsPin()
-}
-
-// IsPin reports whether f is about one place that differs from its pin.
-func (f Finding) IsPin() bool { return len(f.Differences) == 1 && f.Differences[0].Kind == "pin" }
-
-// Accept says how to accept the places that differ from a check's pins: a sentence, and then
-// the commands. It returns nil if none differs.
-func Accept(c *report.Compared) []string {
-	command := "lockcheck compare " + phrase.Shell(c.At.File) + " --update-pins"
-	switch {
-	case slices.ContainsFunc(c.Differences, func(d report.Difference) bool { return d.Kind == "pin" && d.Got == report.PinNew }):
-		return []string{"If the change is intended, say whether your program reads the new keys:", command + "=read", command + "=ignored"}
-	case slices.ContainsFunc(c.Differences, func(d report.Difference) bool { return d.Kind == "pin" }):
-		return []string{"If the change is intended, accept it:", command}
-	}
-	return nil
 }
 
 // Problems returns the problems of the check's config files that account for f. They have one place.

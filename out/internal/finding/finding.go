@@ -179,7 +179,7 @@ func (f Finding) Counterexample() *checker.PropertyResult {
 // because it may begin with a name.
 func (f Finding) Sentence() string {
 	if f.IsPin() {
-		return f.Differences[0].String() + ". " + strings.Join(Accept(f.Check), "\n")
+		return PinText(f.Differences[0]) + ". " + strings.Join(Accept(f.Check), "\n")
 	}
 	var parts []string
 	if p := f.Property; p != nil && p.Decision == checker.Violated {

@@ -168,6 +168,9 @@ func Scope(c *report.Compared) string {
 	if c.Verdict() != checker.Safe.String() {
 		return ""
 	}
+	if verdict := VerdictWithChanges(c); verdict != "" {
+		return strings.ToUpper(verdict) + " with the change below, and SAFE only without it."
+	}
 	r := c.Unabridged().Report
 	text := "SAFE " + describe.HeadlineOf(r).Continuation()
 	if len(r.Config.Faults) > 0 && len(r.Config.FaultsOff) > 0 {

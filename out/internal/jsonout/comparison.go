@@ -44,6 +44,7 @@ type (
 		Name     *string `json:"name"`
 		Want     string  `json:"want"`
 		Got      string  `json:"got"`
+		IfRead   string  `json:"verdict_if_read,omitempty"`
 	}
 )
 
@@ -67,7 +68,7 @@ func comparedOf(k *report.Compared) *jsonCompared {
 		j.Expect.Properties[p.Name] = p.Decision
 	}
 	for _, d := range k.Differences {
-		j.Differences = append(j.Differences, jsonDifference{d.Severity.String(), d.From, d.Kind, Optional(d.Name), d.Want, d.Got})
+		j.Differences = append(j.Differences, jsonDifference{d.Severity.String(), d.From, d.Kind, Optional(d.Name), d.Want, d.Got, d.Trial.Verdict()})
 	}
 	if k.Report != nil {
 		j.Result = resultOf(k.Report)

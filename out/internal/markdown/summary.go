@@ -126,7 +126,7 @@ func section(c *report.Comparison, findings []finding.Finding) string {
 	for _, f := range finding.Distinct(findings) {
 		switch {
 		case f.IsPin():
-			text += Escape(prose.Clip(f.Differences[0].String())) + ".\n\n"
+			text += Escape(prose.Clip(finding.PinText(f.Differences[0]))) + ".\n\n"
 		case f.Invalid() || f.Missed() != "" && len(f.Problems()) > 0: // the diagnosis says it all
 		default:
 			text += Escape(prose.Clip(f.Sentence())) + "\n\n"
@@ -204,5 +204,9 @@ func checkRow(k *report.Compared, properties []string) string {
 	if k.Failed() {
 		status = "**" + status + "**"
 	}
-	return tableRow(slices.Concat([]string{Escape(prose.Clip(k.Name)), strings.ToUpper(k.Verdict())}, decisions, []string{states, finding.LevelOfCheck(k).Marked(status)}))
+	verdict := strings.ToUpper(k.Verdict())
+	if changed := finding.VerdictWithChanges(k); changed != "" {
+		verdict = strings.ToUpper(changed) + " with the change, " + verdict + " without it"
+	}
+	return tableRow(slices.Concat([]string{Escape(prose.Clip(k.Name)), verdict}, decisions, []string{states, finding.LevelOfCheck(k).Marked(status)}))
 }

@@ -75,8 +75,12 @@ func checkTable(c *report.Comparison, colour bool) string {
 				steps = strconv.Itoa(p.Depth)
 			}
 		}
-		found := cmp.Or(strings.ToUpper(k.Verdict()), finding.NotChecked)
-		found = term.Paint(found, styleOfVerdict(k.Verdict()), colour) + prose.Pad("", 12-len(found))
+		verdict := k.Verdict()
+		if changed := finding.VerdictWithChanges(k); changed != "" {
+			verdict, states = changed, ""
+		}
+		found := cmp.Or(strings.ToUpper(verdict), finding.NotChecked)
+		found = term.Paint(found, styleOfVerdict(verdict), colour) + prose.Pad("", 12-len(found))
 		expected := cmp.Or(strings.ToUpper(k.Wanted.Verdict), "any")
 		if k.IsJudgedByVerdict() {
 			expected = "SAFE"
@@ -118,7 +122,9 @@ func differenceLines(c *report.Comparison, colour bool) string {
 				r := k.Unabridged().Report
 				text += ": " + strings.TrimSpace(describe.HeadlineOf(r).Continuation()+". "+describe.Cause(r, r.Violation()))
 			}
-			if d.With != "" {
+			if d.Kind == "pin" {
+				text = finding.PinText(d)
+			} else if d.With != "" {
 				text = strings.TrimSuffix(text, ".") + "; see " + describe.CheckCommand(k.Report, k.Command)
 			} else if k.Wanted.NoDataLoss && d.From == "suite" && d.Kind == "property" {
 				all := finding.Of(k)
