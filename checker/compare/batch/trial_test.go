@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
+	"lockcheck/model/effort"
 )
 
 // A repository holds the texts of some files by name.
@@ -72,15 +73,15 @@ func scheduled(name, limit string) string {
 const (
 	client     = "import redis\nr = redis.Redis()\n"
 	ofLocks    = "- {name: a, protocol: redis-py, config: a.py, pause: 5s, durations: {job-time: 1s}, expect: safe}\n"
-	ofChart    = "- {name: a, protocol: k8s, config: [values.yaml, values-prod.yaml], pause: 30s, expect: safe}\n"
+	ofChart    = "- {name: a, protocol: bullmq, config: [values.yaml, values-prod.yaml], pause: 30s, expect: safe}\n"
 	ofJobs     = "- {name: a, protocol: shedlock-redis, config: 'J.java#a', pause: 5s, durations: {job-time: 1m}, expect: safe}\n"
-	baseValues = "app: {leaseDuration: 60s, renewDeadline: 15s}\n"
+	baseValues = "app: {lockDuration: 80s}\n"
 	bothValues = "a [values.yaml values-prod.yaml] safe"
 )
 
 var (
 	someLocks  = repository{"a.py": client + lockIn("a", "a", "60"), "old.py": client + lockIn("old", "old", "60")}
-	someValues = repository{"values.yaml": baseValues, "values-prod.yaml": "app: {leaseDuration: 90s}\n"}
+	someValues = repository{"values.yaml": baseValues, "values-prod.yaml": "app: {lockDuration: 90s}\n"}
 	someJobs   = repository{"J.java": scheduled("a", "1h") + scheduled("b", "2h")}
 )
 
@@ -114,32 +115,32 @@ func TestGateJudgesAChange(t *testing.T) {
 			"a.py:7 incomplete*", "", 1,
 		},
 		"another environment": {
-			someValues, ofChart, repository{"values-test.yaml": "app:\n  leaseDuration: 20s\n  retryPeriod: 1s\n"},
+			someValues, ofChart, repository{"values-test.yaml": "app:\n  lockDuration: 20s\n  lockRenewTime: 1s\n"},
 			"values-test.yaml:2 unsafe, values-test.yaml:3 unsafe", bothValues + "; a with values-test.yaml [values.yaml values-test.yaml] unsafe", 2,
 		},
 		"an overlay of an overlay": {
-			someValues, ofChart, repository{"values-prod-eu.yaml": "app: {retryPeriod: 1s}\n"},
+			someValues, ofChart, repository{"values-prod-eu.yaml": "app: {lockRenewTime: 1s}\n"},
 			"values-prod-eu.yaml:1 safe", bothValues + "; a with values-prod-eu.yaml [values.yaml values-prod.yaml values-prod-eu.yaml] safe", 0,
 		},
 		"another program's file": {
-			someValues, ofChart, repository{"other.yaml": "b: {leaseDuration: 20s}\n"},
+			someValues, ofChart, repository{"other.yaml": "b: {lockDuration: 20s}\n"},
 			"other.yaml:1 unsafe", bothValues + "; a with other.yaml [other.yaml] unsafe", 1,
 		},
 		"another component": {
 			repository{"values.yaml": baseValues}, strings.Replace(ofChart, ", values-prod.yaml", "", 1),
-			repository{"values.yaml": baseValues + "hook: {leaseDuration: 20s}\n"},
+			repository{"values.yaml": baseValues + "hook: {lockDuration: 20s}\n"},
 			"values.yaml:2 unsafe", "a [values.yaml#app] safe; a with values.yaml#hook [values.yaml#hook] unsafe", 1,
 		},
 		"an argument that conflicts": {
-			someValues, ofChart, repository{"values-prod.yaml": "app:\n  leaseDuration: 90s\n  extraArgs: [--lease-duration=20s]\n"},
+			someValues, ofChart, repository{"values-prod.yaml": "app:\n  lockDuration: 90s\n  extraArgs: [--lock-duration=20s]\n"},
 			"values-prod.yaml:3 unsafe*", "", 1,
 		},
 		"a misspelled key": {
-			someValues, ofChart, repository{"values-prod.yaml": "app: {leaseDuration: 90s, renewDeadlin: 5s}\n"},
+			someValues, ofChart, repository{"values-prod.yaml": "app: {lockDuration: 90s, lockRenewTme: 5s}\n"},
 			"values-prod.yaml:1 none*", "", 1,
 		},
 		"a value that the product rejects": {
-			someValues, ofChart, repository{"values-test.yaml": "app: {leaseDuration: 5s}\n"},
+			someValues, ofChart, repository{"values-test.yaml": "app: {lockDuration: 0s}\n"},
 			"values-test.yaml:1 none", "invalid: " + bothValues + "; a with values-test.yaml [values.yaml values-test.yaml] ", 1,
 		},
 		"a new job": {
@@ -152,6 +153,9 @@ func TestGateJudgesAChange(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if !strings.HasPrefix(name, "another") {
+				effort.SkipBelow(t, effort.Standard)
+			}
 			c.before.gated(t, c.checks)
 			c.edit.write(t)
 			pinned := readFile(t, "lockcheck.yaml")
@@ -253,7 +257,7 @@ func TestAnswersMoveWithTheirLock(t *testing.T) {
 
 func TestPinsOfVersion3(t *testing.T) {
 	const mysql = "- {name: a, protocol: mysql, config: a.yaml, faults: crash, expect: any}\n"
-	const sample = "apiVersion: v1\nkind: ConfigMap\ndata:\n  _example: |\n    leaseDuration: 9s\n    a: 1\n"
+	const sample = "apiVersion: v1\nkind: ConfigMap\ndata:\n  _example: |\n    lockDuration: 9s\n    a: 1\n"
 	marked := client + lockIn("a", "a", "60") + lockIn("renamed", "b", "2")
 	for name, c := range map[string]struct {
 		files  repository
@@ -268,12 +272,12 @@ func TestPinsOfVersion3(t *testing.T) {
 			repository{"a.py": marked}, ofLocks, "redis-py: {a.py: {a.r.lock.timeout: read, b.r.lock.timeout: ignored 2s}}", 2,
 		},
 		"an ignored sample": {
-			repository{"values.yaml": "leaseDuration: 60s", "values-prod.yaml": sample}, ofChart,
-			"k8s: {values.yaml: {leaseDuration: read}, values-prod.yaml: {ConfigMap data._example.leaseDuration: ignored 9s}}", 0,
+			repository{"values.yaml": "lockDuration: 60s", "values-prod.yaml": sample}, ofChart,
+			"bullmq: {values.yaml: {lockDuration: read}, values-prod.yaml: {ConfigMap data._example.lockDuration: ignored 9s}}", 0,
 		},
 		"a sample that was read": {
-			repository{"values.yaml": "leaseDuration: 60s", "values-prod.yaml": sample}, ofChart,
-			"k8s: {values.yaml: {leaseDuration: read}, values-prod.yaml: {ConfigMap data._example.leaseDuration: read}}", 1,
+			repository{"values.yaml": "lockDuration: 60s", "values-prod.yaml": sample}, ofChart,
+			"bullmq: {values.yaml: {lockDuration: read}, values-prod.yaml: {ConfigMap data._example.lockDuration: read}}", 1,
 		},
 		"a password": {
 			repository{"a.yaml": "url: Password = hunter2;wait_timeout=300"}, mysql, "mysql: {a.yaml: {url.hunter2;wait_timeout: read}}", 0,
