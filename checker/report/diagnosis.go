@@ -7,6 +7,10 @@ type Diagnosis struct {
 	// makes the check invalid.
 	Problems []Problem
 
+	// Unset holds the flags of the options that no file sets, if the product rejects a value only beside
+	// a default. A program may derive them from that value, and Edits would then do harm.
+	Unset []string
+
 	// Edits make the check pass if all of them are applied. They also keep or make SAFE the
 	// other checks that read the same settings.
 	Edits []Edit

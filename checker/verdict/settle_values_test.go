@@ -191,3 +191,17 @@ func TestResolveSettlesTheDoubts(t *testing.T) {
 		t.Errorf("got the gaps %v, and %v is unsettled", req.Gaps, req.Unsettled)
 	}
 }
+
+func TestValuesThatCannotBeMixedCountAlone(t *testing.T) {
+	target := plan.FromText("test.murphi", chosenOutcome)
+	for _, c := range []struct{ mixed, alone, gaps string }{
+		{"nonsense?", "safe", ""}, {"nonsense?", "loss", "nonsense?"}, {"nonsense?", "nonsense", "nonsense?"},
+		{"safe?", "loss", ""}, {"loss?", "safe", "loss?"},
+	} {
+		req := withOtherOutcomes(target, "safe", c.mixed)
+		plan.DoubtsOf(&req).All[0].Alone = map[string]string{"outcome": c.alone}
+		if got := reasonsOf(verdict.Settle(req).Gaps); got != c.gaps {
+			t.Errorf("%+v: got the gaps %q", c, got)
+		}
+	}
+}

@@ -38,7 +38,7 @@ func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCa
 
 	f.Locks = append(f.Locks, call)
 	if isFirst {
-		uses.acquisitions = f.acquisitionsOf(uses, known)
+		uses.acquisitions = f.acquisitionsOf(call, uses, known)
 	}
 	call.Acquisitions = uses.acquisitions
 	hasLiteral := call.Lease != nil && call.Lease.Kind == Literal
@@ -67,26 +67,26 @@ func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCa
 }
 
 // acquisitionsOf returns the arguments of the methods that acquire a lock object.
-func (f *lockFinder) acquisitionsOf(uses *lockUses, known *knownCall) (all []*Argument) {
+func (f *lockFinder) acquisitionsOf(call *LockCall, uses *lockUses, known *knownCall) (all []*Argument) {
 	for _, member := range uses.members {
-		all = append(all, f.argumentsOfMember(member, known)...)
+		all = append(all, f.argumentsOfMember(member, known, call)...)
 		if !f.at(member + 1).is("(") {
 			continue
 		}
 		chained, _ := f.methodsAfter(member + 1)
 		for _, bracket := range chained {
-			all = append(all, f.argumentsOfMember(bracket-1, known)...)
+			all = append(all, f.argumentsOfMember(bracket-1, known, call)...)
 		}
 	}
 	if uses.escapes {
-		all = append(all, f.evidentAcquisitions(known)...)
+		all = append(all, f.evidentAcquisitions(call, known)...)
 	}
 	return all
 }
 
 // evidentAcquisitions returns the arguments in the whole file that have the library's own keyword, for a
 // lock that other code may acquire. The method's name alone shows nothing, because other locks share it.
-func (f *lockFinder) evidentAcquisitions(known *knownCall) []*Argument {
+func (f *lockFinder) evidentAcquisitions(call *LockCall, known *knownCall) []*Argument {
 	if all, searched := f.strayAcquisitions[known]; searched {
 		return all
 	}
@@ -96,7 +96,7 @@ func (f *lockFinder) evidentAcquisitions(known *knownCall) []*Argument {
 			if !f.at(member - 1).is(".") {
 				continue
 			}
-			for _, a := range f.argumentsOfMember(member, known) {
+			for _, a := range f.argumentsOfMember(member, known, call) {
 				hasKeyword := a.Twin != nil && a.Twin.Name == a.Key.Name
 				if a.Kind == KnownArgument && hasKeyword && len(all) < maxCollection {
 					all = append(all, a)

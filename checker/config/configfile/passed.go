@@ -63,21 +63,20 @@ func (f *lockFinder) argumentsOf(site callSite, known *knownCall, call *LockCall
 }
 
 // argumentsOfMember returns those of the lock object's method at i, if that acquires the lock. A
-// field with the name of a parameter, as in "lock.sleep = 5", counts as one.
-func (f *lockFinder) argumentsOfMember(i int, known *knownCall) []*Argument {
+// field with the name of a parameter, as in "lock.sleep = 5", counts as one. Their addresses are below
+// that of the lock's call, so that no selector leaves them out of it.
+func (f *lockFinder) argumentsOfMember(i int, known *knownCall, call *LockCall) []*Argument {
 	if earlier, isRead := f.memberArguments[i]; isRead { // several locks may reach one call
 		return earlier
 	}
-	r := &argumentReader{lockFinder: f, known: known, site: callSite{name: i, open: i + 1}}
+	r := &argumentReader{lockFinder: f, known: known, call: call, site: callSite{name: i, open: i + 1}}
 	name := f.at(i).text
 	parameters, acquires := known.AcquiredBy[name]
 	switch {
 	case acquires && f.at(i+1).is("("):
-		r.call = f.newCall(r.site, known)
 		r.site.args = f.argumentsAt(i + 1)
 		r.readParameters(parameters, nil)
 	case f.at(i+1).is("=") && slices.Contains(known.Parameters, name) && !slices.Contains(known.SetBy, name):
-		r.call = f.newCall(r.site, known)
 		r.readKnown(argument{name, span{i + 2, f.end(i+2, true)}})
 	}
 	f.memberArguments[i] = r.found

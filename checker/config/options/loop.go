@@ -59,8 +59,12 @@ func (r *reader) readLenient(v *view) (found bool) {
 		return !o.Lenient || r.given[o.Name] != "" || o.Flag != "" && r.isGiven(o)
 	})
 	named := map[string][]candidate{}
+	reachesLock := map[*configfile.Key]bool{}
+	for _, a := range argumentsOf(v.selectedLocks) {
+		reachesLock[a.Key], reachesLock[a.Twin] = true, true
+	}
 	for _, c := range r.lenientOptions() {
-		if len(named[c.option.Name]) < maxValues && v.includes(c) {
+		if len(named[c.option.Name]) < maxValues && (reachesLock[c.Key] || !c.byCall && v.includes(c)) {
 			named[c.option.Name] = append(named[c.option.Name], c)
 		}
 	}

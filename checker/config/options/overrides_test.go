@@ -1,6 +1,7 @@
 package options
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -309,5 +310,29 @@ func TestDefaultsOnTwoLinesAreOneJob(t *testing.T) {
 		}
 		s.args, s.want = jobs[0].Files[0].String(), "--lock-at-least-for 5s --lock-at-most-for 20m"
 		s.check(t)
+	}
+}
+
+func TestInLayerOrder(t *testing.T) {
+	s := one("redisson", "application-prod.yml", "a: 1", "").and("A.java", "").and("application.yml#a", "a: 2").with("application.yml#b")
+	_, files := s.request(strings.Fields(s.args))
+	if got := fmt.Sprint(InLayerOrder(files)); got != "[application.yml#a application.yml#b application-prod.yml A.java]" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestSelectorsOfPlaces(t *testing.T) {
+	for _, s := range []scenario{
+		one("k8s-lease", "a.yml", "web: {election: {leaseDuration: 9s}}", "web web.election"),
+		one("k8s-lease", "a.yml", "$web: [{leaseDuration: 9s}]", "leaseDuration"),
+		one("k8s-lease", "a.yml", "spring.profiles: eu\nweb: {leaseDuration: 9s}", "eu web"),
+		redisPy("class A:\n  def f():\n    r.lock('a', 9)", "f A A.f"),
+		one("shedlock-redis", "A.java", `@SchedulerLock(name = "job", lockAtMostFor = "9m")`, "job"),
+	} {
+		settings, files := s.request([]string{s.args})
+		places, _, err := Occurrences(t.Context(), []Reading{{settings, files}}, Folder{})
+		if err != nil || !strings.HasPrefix(strings.Join(places[0].Selectors, " ")+" ", s.want+" ") {
+			t.Errorf("%q: got %+v, %v", s.files, places, err)
+		}
 	}
 }

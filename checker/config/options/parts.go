@@ -35,14 +35,9 @@ func hasNumber(selector string) bool {
 	return slices.ContainsFunc(configfile.Steps(selector), isNumber) || lineSelector.MatchString(selector)
 }
 
-// lastingSelectors returns the selectors without a number that have a setting: its profile, its job, and
-// then the narrowest keys in code, whose locks are separate, or else the widest, whose options belong together.
+// lastingSelectors returns the selectors without a number that have a setting: its profile, and then the widest.
 func (c candidate) lastingSelectors() []string {
-	keys := c.selectors(false)
-	if c.in.Code && c.Job == "" {
-		slices.Reverse(keys)
-	}
-	all := slices.Concat(c.Part.Profiles(), keys, []string{c.Key.Name})
+	all := slices.Concat(c.Part.Profiles(), c.selectors(false), []string{c.Key.Name})
 	return slices.DeleteFunc(all, func(text string) bool { return hasNumber(text) || strings.Contains(text, "$") })
 }
 
@@ -143,7 +138,7 @@ func (c candidate) mapping() string {
 // selectorOfCall returns the name of the call in code that has some defaults, if that selects them alone, or "".
 func (r *reader) selectorOfCall(defaults, unwanted []candidate) string {
 	first := defaults[0]
-	if !first.in.Code || first.job != jobDefault || first.Key.Parent == nil || first.Key.Parent.Name == "" {
+	if !first.in.Code || first.job != jobDefault || first.Key.Parent.Name == "" { // every key of code has a parent
 		return ""
 	}
 	text := first.Key.Parent.Name

@@ -212,7 +212,7 @@ func (r *reader) placesOf(settings []candidate) (all []place) {
 		for i, p := range own {
 			own[i].InLayer = f.isLayer()
 			if p.candidate.Setting != nil {
-				own[i].Selectors = p.candidate.lastingSelectors()
+				own[i].Selectors = append(p.Selectors, p.candidate.lastingSelectors()...)
 			}
 		}
 		slices.SortStableFunc(own, func(a, b place) int { return a.Line - b.Line })
@@ -251,6 +251,9 @@ func (r *reader) withCalls(f *file, places []place) []place {
 		places[i].IsLock, places[i].InLockCall = isLock, isLock || isArgument[p.candidate.Key]
 		if isLock {
 			places[i].LockKey = phrase.OneLine(l.LockKey)
+		}
+		if isLock && l.Holder != "" {
+			places[i].Selectors = []string{l.Holder}
 		}
 	}
 	return places

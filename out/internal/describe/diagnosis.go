@@ -153,6 +153,28 @@ func (c Advice) Lines(prefix string) []string {
 
 // Advice describes the edits that make the check pass, and what they cost.
 func (d Diagnosed) Advice() Advice {
+	advice := d.adviceOnEdits()
+	if d.Unset != nil {
+		advice.Opening = d.otherValues() + " " + advice.Opening
+	}
+	return advice
+}
+
+// otherValues asks for the values that a program may use in place of the defaults.
+func (d Diagnosed) otherValues() string {
+	how := "as " + phrase.And(d.Unset) + " under durations"
+	if d.Suite == "" {
+		var flags []string
+		for _, flag := range d.Unset {
+			flags = append(flags, "--"+flag)
+		}
+		how = "with " + phrase.And(flags)
+	}
+	return "If your program derives the other values or sets them elsewhere, change nothing, and give them " + how +
+		". The rest applies only if it uses the defaults."
+}
+
+func (d Diagnosed) adviceOnEdits() Advice {
 	spare := ""
 	if d.Headroom {
 		spare = withHeadroom()

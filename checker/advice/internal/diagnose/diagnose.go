@@ -114,6 +114,7 @@ func (m *member) diagnose(ctx context.Context, members []*member) {
 
 	if planErr != nil {
 		d.Problems = []report.Problem{m.refused(planErr, fix)}
+		d.Unset = m.unsetFlags(planErr)
 	}
 	for _, missed := range misses {
 		// If a fault such as a failover breaks the lock, only a fix shows that a setting is to blame.

@@ -257,3 +257,15 @@ func TestDiagnoseRespectsFailOnAndTime(t *testing.T) {
 		t.Errorf("with fail-on: %s", summary(d))
 	}
 }
+
+func TestRejectionBesideADefaultAsksForTheOtherValues(t *testing.T) {
+	for text, want := range map[string][]string{
+		"retryPeriod: 20s":                     {"lease-duration", "renew-deadline"},
+		"retryPeriod: 20s\nrenewDeadline: 10s": nil,
+	} {
+		d := deployment{"k8s", []string{"a.yaml", text}, request.Request{Pause: "1s"}}
+		if got := advice.Diagnose(t.Context(), d.checked(t))[0].Unset; !slices.Equal(got, want) {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}

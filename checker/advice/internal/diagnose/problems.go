@@ -285,6 +285,24 @@ func (m *member) refused(err error, fix patch) report.Problem {
 	return p
 }
 
+// unsetFlags returns [report.Diagnosis.Unset] for the error of a plan.
+func (m *member) unsetFlags(err error) (flags []string) {
+	cause, isAboutDurations := errors.AsType[*murphi.DurationError](err)
+	if !isAboutDurations || cause.Unmet == nil {
+		return nil
+	}
+	for _, option := range m.Target.Facts().Options() {
+		isClients := option.Flag != "" && option.Beside == nil && !option.Lenient // not a server's, nor one that few set
+		if isClients && m.slots(option)[0].From == report.FromDefault && !slices.Contains(flags, option.Flag) {
+			flags = append(flags, option.Flag)
+		}
+	}
+	if !slices.ContainsFunc(cause.Flags, func(flag string) bool { return slices.Contains(flags, flag) }) {
+		return nil
+	}
+	return flags
+}
+
 // rejection says in the file's own names which rule of the product the values break, as in
 // "it must be shorter than leaseDuration 15s", followed by the rule's reason.
 func (m *member) rejection(e *report.SourceError) string {
