@@ -131,6 +131,8 @@ func TestSourcedFile(t *testing.T) {
 		sh("export LEASE_DURATION=60s\n. ${HERE}/env.sh", "LEASE_DURATION=20s", loaded),
 		sh("source d/env.sh\nrun --lease-duration=${T:-60s}", "T=20s", loaded),
 		sh("source env.sh\nrun --lease-duration=${T:-60s}", "T=${T:-20s}", loaded),
+		sh("RENEW_DEADLINE=5s\nsource env.sh\nrun --lease-duration=${T:-60s}", "T=${T:-20s}", "?d/env.sh:1: | --lease-duration 20s --renew-deadline 5s."),
+		sh("T=60s\nsource env.sh"+run, "T=${T:-20s}", plain),
 		sh("T=60s\nsource env.sh"+run, "T=$(compute)", "?d/env.sh:1: | alternatives: unknown."),
 
 		sh("source env.sh\nT=60s"+run, "T=20s", plain),
