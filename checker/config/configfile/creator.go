@@ -43,11 +43,13 @@ func (f *lockFinder) examineCreator(i int) {
 // getLock(key).lock(), or through a variable. It has no arguments if the file does not show it.
 func (f *lockFinder) creatorOf(site callSite, known *knownCall) callSite {
 	receiver := span{f.chainTo(site.name).first, site.name - 1}
-	if origins, _ := f.tracer().originsOf(f.chainTo(site.name)); len(origins) == 1 && f.calledAt(receiver) < 0 {
+	origins, _ := f.tracer().originsOf(f.chainTo(site.name))
+	hasOneValue := len(origins) == 1 && origins[0].value > 0
+	if hasOneValue && f.calledAt(receiver) < 0 {
 		receiver = span{origins[0].value, f.end(origins[0].value, true)}
 	}
 	open := f.calledAt(receiver)
-	if receiver.start == 0 || open < 0 || !f.at(open-1).is(known.CreatedBy...) {
+	if !f.at(open-1).is(known.CreatedBy...) {
 		return callSite{}
 	}
 	return callSite{open - 1, open, f.argumentsAt(open)}

@@ -164,6 +164,7 @@ var knownArguments = []scenario{
 	nodeRedlock("const retryDelay = wait()\nlocks.acquire(['a'], 9000, {retryDelay})", "--ttl 9000ms | a.ts:2: retryDelay changes | affects: takeover"),
 	nodeRedlock("locks.acquire(['a'], 9000, {driftFactor: 0})", "--ttl 9000ms | give yours with --margin | affects: safety"),
 	redsync("rs.NewMutex(k, redsync.WithGenValueFunc(os.Hostname))", " | a.go:3: WithGenValueFunc may give | affects: safety"),
+	redsync("rs.NewMutex(k, WithExpiry(time.Minute), WithTries(1))", "--ttl 1m"+noDoubt),
 	redsync("rs.NewMutex(k, redsync.WithValue(v)).Extend()", " | WithValue lets | affects: safety"),
 	redsync("rs.NewMutex(k, redsync.WithExpiry(time.Minute)).Lock()\nrs.NewMutex(k, redsync.WithValue(v)).Unlock()", "--ttl 1m"+noDoubt),
 	redislock("c.Obtain(ctx, k, time.Minute, &redislock.Options{RetryStrategy: mine})", "--ttl 1m | give yours with --retry-delay | affects: takeover"),

@@ -58,6 +58,8 @@ func TestLaterSpread(t *testing.T) {
 		js("const t = {lockDuration: 5}", "{lockDuration: 9000, ...t}", "a.ts:2: | conflicts"),
 		js("", "{lockDuration: 9000, stalledInterval: 5, ...tuning}", "--ttl 5s | --stalledInterval unknown"+noDoubt).with("--ttl=5s"),
 
+		js("", "{lockDuration: 9000, ...{...{...{...{...{...{}}}}}}}", "?a.ts:2:"+replaced), // too deep to follow
+		js("", "{lockDuration: 9000, ...{...{...{...{...{}}}}}}", alone),
 		js("", "{...defaults, lockDuration: 9000}", alone),
 		js("const t = {concurrency: 2}\nt.limit = 3", "{lockDuration: 9000, ...t}", alone),
 		js("const t = {lockDuration: 9000}", "{lockDuration: 9000, ...t}", alone),
