@@ -46,9 +46,6 @@ func isObsolete(pin suite.Pin) bool {
 // hideSecrets renames the pins that have part of a password where today's places have ***. It changes the
 // suite's own list, so that no message prints the old names.
 func (g *pinGroup) hideSecrets(found []report.Occurrence) {
-	if g.pinsVersion() >= report.PinsArguments {
-		return
-	}
 	stored := g.stored()
 	for _, place := range found {
 		id := g.idOf(place)

@@ -143,6 +143,22 @@ func TestGateJudgesAChange(t *testing.T) {
 			someValues, ofChart, repository{"values-test.yaml": "app: {lockDuration: 0s}\n"},
 			"values-test.yaml:1 none", "invalid: " + bothValues + "; a with values-test.yaml [values.yaml values-test.yaml] ", 1,
 		},
+		"an ignored overlay, as a whole": {
+			repository{"values.yaml": baseValues, "values-prod.yaml": "", "values-test.yaml": "app:\n  lockDuration: 40s\n  lockRenewTime: 1s\n"}, ofChart,
+			repository{"values-test.yaml": "app:\n  lockDuration: 40s\n  lockRenewTime: 2s\n"},
+			"values-test.yaml:3 safe", bothValues, 0,
+		},
+		"an ignored overlay that fails as a whole": {
+			repository{"values.yaml": baseValues, "values-prod.yaml": "", "values-test.yaml": "app:\n  lockDuration: 40s\n  lockRenewTime: 1s\n"}, ofChart,
+			repository{"values-test.yaml": "app:\n  lockDuration: 40s\n  lockRenewTime: 15s\n"},
+			"values-test.yaml:3 unsafe", bothValues + "; a with values-test.yaml [values.yaml values-test.yaml] unsafe", 1,
+		},
+		"a part of two files": {
+			repository{"values.yaml": baseValues, "values-prod.yaml": "app: {port: 1}", "b.yaml": "b: {port: 1}"},
+			"- {name: a, protocol: bullmq, config: ['values.yaml#app', 'values-prod.yaml#app', 'b.yaml#b'], pause: 30s, expect: any}\n",
+			repository{"values.yaml": baseValues + "hook: {lockDuration: 90s}\n"},
+			"values.yaml:2 safe", "a [values.yaml#app values-prod.yaml#app b.yaml#b] safe; a with values-prod.yaml#hook [values.yaml#hook values-prod.yaml#hook b.yaml#b] safe", 0,
+		},
 		"a new job": {
 			someJobs, ofJobs + strings.ReplaceAll(strings.Replace(ofJobs, "#a", "#b", 1), "name: a", "name: b"), repository{"J.java": someJobs["J.java"] + scheduled("c", "1s")},
 			"J.java:5 unsafe", "a [J.java#a] safe; a with J.java#c [J.java#c] unsafe; b [J.java#b] safe", 1,
@@ -177,6 +193,24 @@ func TestGateJudgesAChange(t *testing.T) {
 				t.Errorf("after reading it: got %s, want %s\n%v %q", checks, c.ifRead, pins, warnings)
 			}
 		})
+	}
+}
+
+func TestLockThatTheUserIgnores(t *testing.T) {
+	someLocks.gated(t, ofLocks)
+	withMarker := func(lease string) string { return someLocks["a.py"] + lockIn("b", "b", lease) }
+	writeFile(t, "a.py", withMarker("2"))
+	updatePins(t, suite.Ignored)
+
+	writeFile(t, "a.py", withMarker("2")+"def c():\n    r.lock('c', timeout=90, sleep=1)\n")
+	if pins, _ := runGate(t); outcomes(pins) != "a.py:10 safe, a.py:10 safe" {
+		t.Errorf("beside it, a new lock has the trials %s", outcomes(pins))
+	}
+
+	writeFile(t, "a.py", withMarker("3"))
+	updatePins(t, suite.Read)
+	if _, checks := runGate(t); checks != "a [a.py] unsafe" {
+		t.Errorf("its new lease is not read: %s", checks)
 	}
 }
 
@@ -219,9 +253,12 @@ func TestLockCallThatOnlyMoves(t *testing.T) {
 		"another key":           {someLocks, ofLocks, repository{"a.py": client + lockIn("b", "b", "60")}, 2},
 		"another ignored lease": {someLocks, ofLocks, repository{"old.py": client + lockIn("b", "old", "90")}, 2},
 		"a condition":           {someLocks, ofLocks, repository{"a.py": client + "def b():\n  if x:\n    r.lock('a', timeout=60)\n"}, 2},
-		"a copy":                {someLocks, ofLocks, repository{"a.py": client + lockIn("b", "a", "60") + lockIn("c", "a", "60")}, 1},
-		"out of the check":      {someLocks, ofLocks, repository{"a.py": "", "b.py": someLocks["a.py"]}, 2},
-		"into the check":        {someLocks, ofLocks, repository{"a.py": someLocks["a.py"] + lockIn("old", "old", "60"), "old.py": ""}, 2},
+		"a key of no call": {
+			repository{"values.yaml": "a: {" + baseValues + "}", "values-prod.yaml": ""}, ofChart, repository{"values.yaml": "b: {" + baseValues + "}"}, 2,
+		},
+		"a copy":           {someLocks, ofLocks, repository{"a.py": client + lockIn("b", "a", "60") + lockIn("c", "a", "60")}, 1},
+		"out of the check": {someLocks, ofLocks, repository{"a.py": "", "b.py": someLocks["a.py"]}, 2},
+		"into the check":   {someLocks, ofLocks, repository{"a.py": someLocks["a.py"] + lockIn("old", "old", "60"), "old.py": ""}, 2},
 		"to another check": {
 			repository{"a.py": client + class("A", "  def g():\n    r.lock('m', 60)\n") + class("B", "")}, ofTwoChecks,
 			repository{"a.py": client + class("A", "") + class("B", "  def g():\n    r.lock('m', 60)\n")}, 2,

@@ -240,6 +240,7 @@ func TestExpiryOfAnotherKey(t *testing.T) {
 		one("redis", "a.py#Lock", pythonClient+leased+"r.setnx('seen', 1)\nr.expire('hits', 9)", "--ttl 9s"+noDoubt),
 		py("r.setnx('job', 1)\nr.expire('hits', 9)\nr.expire(other, 9)\nr.expire('job', 9)", second+"8"),
 		py("r.setnx('job:' + id, 1)\nr.expire('hits', 9)\nr.expire('job:7', 9)", second+"7"),
+		py("r.setnx('job', 1)\nr.execute_command('EXPIRE', 'job', 9)", second+"6"),
 		py("r.setnx('job:7', 1)\nr.eval(script)\nr.expire(f'job:{id}', 9)", second+"7"),
 		py("r.setnx('job', 1)\n"+strings.Repeat("r.expire('hits', 9)\n", 101), second+"106"),
 		one("redis", "a.go", goClient+"r.SetNX(ctx, \"a\", t, 0)\nr.Expire(ctx, \"b\", ttl)", "a.go:3:"+never),

@@ -60,6 +60,7 @@ func TestLaterSpread(t *testing.T) {
 
 		js("", "{lockDuration: 9000, ...{...{...{...{...{...{}}}}}}}", "?a.ts:2:"+replaced), // too deep to follow
 		js("", "{lockDuration: 9000, ...{...{...{...{...{}}}}}}", alone),
+		js("const t = { run() {} }", "{lockDuration: 9000, ...t, concurrency: 2}", alone),
 		js("", "{...defaults, lockDuration: 9000}", alone),
 		js("const t = {concurrency: 2}\nt.limit = 3", "{lockDuration: 9000, ...t}", alone),
 		js("const t = {lockDuration: 9000}", "{lockDuration: 9000, ...t}", alone),

@@ -57,7 +57,7 @@ func TestHintsAndVerdictOfChangedPins(t *testing.T) {
 		"a: ttl is new, and it cannot be checked: computed":                             pinWith(report.PinNew, nil, "computed"),
 		"a: ttl is new, and it cannot be checked: rejected":                             pinWith(report.PinNew, &report.Compared{Skipped: "rejected"}, ""),
 	} {
-		if got := PinText(d); got != want {
+		if got := PinText(d); got != want || !(Finding{Differences: []report.Difference{d}}).IsPin() {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
