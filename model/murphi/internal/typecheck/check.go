@@ -48,6 +48,9 @@ func Check(m *syntax.Model, opt Options, r *diag.Reporter) *Info {
 	c.constOverridesUsed()
 	c.requireStartState()
 	c.annotations()
+	if c.partErrors.Failed() { // most other errors follow from these
+		r.Diagnostics = c.partErrors.Diagnostics
+	}
 	if !c.Failed() {
 		c.limits()
 	}
@@ -70,6 +73,9 @@ type checker struct {
 	aliasSize  map[*syntax.AliasDecl]int
 
 	rulesByName map[string][]*syntax.Rule // for annotations, which are checked after all rules
+
+	lacked     []string      // the names that library parts need in vain
+	partErrors diag.Reporter // about those
 }
 
 // items checks items in order; a name is visible from its declaration on. The
