@@ -2,6 +2,7 @@ package html
 
 import (
 	_ "embed"
+	"html/template"
 	"io"
 	"strconv"
 
@@ -13,6 +14,9 @@ import (
 
 //go:embed matrix.html
 var matrixText string
+
+//go:embed matrix.js
+var matrixScript string
 
 var matrixTemplate = parseOnce(matrixText)
 
@@ -54,7 +58,7 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	data := map[string]any{
 		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Arguments": describe.CellArguments,
 		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell,
-		"Matrix": m, "Table": describe.TableOf(m),
+		"Matrix": m, "Table": describe.TableOf(m), "Script": template.JS(matrixScript),
 	}
 	if gate != nil && gate.Failures != nil && gate.Failures[0].Example.Property != nil {
 		f := gate.Failures[0].Example.Unabridged()

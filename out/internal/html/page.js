@@ -160,19 +160,16 @@
     keys: () => $("keys").showModal(),
   };
 
+  // Space, Up, Down, Home and End are left to scroll the page.
   const keys = {
-    " ": "next", ArrowRight: "next", ArrowDown: "next", j: "next",
-    ArrowLeft: "previous", ArrowUp: "previous", k: "previous",
-    Home: "first", End: "last", v: "violation", f: "fault", "?": "keys",
+    ArrowRight: "next", j: "next", ArrowLeft: "previous", k: "previous",
+    g: "first", G: "last", v: "violation", f: "fault", "?": "keys",
   };
 
   // own reports whether a key means something to the element that has the focus.
-  function own(event) {
-    const e = event.target;
-    const arrows = event.key.startsWith("Arrow") || event.key === "Home" || event.key === "End";
-    if (e.id === "slider") return arrows;
-    if (e === box && box.scrollWidth > box.clientWidth) return event.key === "ArrowLeft" || event.key === "ArrowRight";
-    return event.key === " " && e.closest("button, a, input, summary") !== null;
+  function own({ key, target }) {
+    const scrollsSideways = target !== document.body && target.scrollWidth > target.clientWidth;
+    return key.startsWith("Arrow") && (target.id === "slider" || scrollsSideways);
   }
 
   document.addEventListener("keydown", (event) => {

@@ -152,9 +152,9 @@ func TestKeysWalkThroughACounterexample(t *testing.T) {
 			b := openReport(t, a.page, "", reportLook{width: 1280, scheme: "light"})
 			believed, held := b.belief("Believed to hold:"), b.belief("Real owner:")
 			n := len(run.Steps)
-			b.press(kb.Home)
+			b.press("g")
 			b.shows(run, 0, believed, held)
-			forward, back := []string{" ", kb.ArrowRight, kb.ArrowDown, "j"}, []string{kb.ArrowLeft, kb.ArrowUp, "k"}
+			forward, back := []string{kb.ArrowRight, "j"}, []string{kb.ArrowLeft, "k"}
 			for i := 1; i <= n; i++ {
 				b.press(forward[i%len(forward)])
 				b.shows(run, i, believed, held)
@@ -170,9 +170,9 @@ func TestKeysWalkThroughACounterexample(t *testing.T) {
 			}
 			b.press("v")
 			b.shows(run, n, believed, held)
-			b.press(kb.Home, kb.End)
+			b.press("g", "G")
 			b.shows(run, n, believed, held)
-			b.press(kb.Home)
+			b.press("g")
 			for i, s := range run.Steps {
 				if s.Fault != nil {
 					b.press("f")
@@ -180,6 +180,20 @@ func TestKeysWalkThroughACounterexample(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestTheScrollingKeysScroll(t *testing.T) {
+	a := ask(t, "check ttl", 1)
+	b := openReport(t, a.page, "#step=5", reportLook{width: 1280, scheme: "light"})
+	b.eval(`window.scrolls = 0; addEventListener("scrollend", () => scrolls++)`)
+	for i, c := range [][2]string{{" ", ">"}, {kb.ArrowDown, ">"}, {kb.End, ">"}, {kb.ArrowUp, "<"}, {kb.Home, "<"}} {
+		before := value[float64](b, "scrollY")
+		b.press(c[0])
+		b.until(fmt.Sprintf("scrolls > %d && scrollY %s %v", i, c[1], before))
+	}
+	if got := b.panel().Number; got != "Step 5 of 13" {
+		t.Errorf("scrolling has selected %s", got)
 	}
 }
 

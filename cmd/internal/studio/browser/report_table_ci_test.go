@@ -19,8 +19,8 @@ func TestRedCellOpensItsCounterexample(t *testing.T) {
 	}
 	b := openReport(t, page, "", reportLook{width: 1280, scheme: "light"})
 	const shown = `[...document.querySelectorAll(".trace")].filter((e) => e.checkVisibility()).length`
-	if n := value[int](b, `document.querySelectorAll("script, details[open], td.unsafe:not(:has(button))").length + `+shown); n > 0 {
-		t.Errorf("%d scripts, unfolded parts, or red cells without a link", n)
+	if n := value[int](b, `document.querySelectorAll("details[open], td.unsafe:not(:has(button))").length + `+shown); n > 0 {
+		t.Errorf("%d unfolded parts, or red cells without a link", n)
 	}
 	if value[bool](b, `/\p{Extended_Pictographic}/u.test(document.querySelector("table").textContent)`) {
 		t.Error("the table needs an emoji font")
@@ -42,6 +42,15 @@ func TestRedCellOpensItsCounterexample(t *testing.T) {
 	b.do(chromedp.Focus(":modal button", chromedp.ByQuery))
 	b.press(kb.Escape)
 	b.until(shown + " === 0 && document.activeElement.matches(`" + cell + "`)")
+
+	// Esc has taken back the cell's entry in the history. Back closes a cell too, and Forward opens it again.
+	b.until("history.state === null")
+	b.press(kb.Enter)
+	b.until(shown + " === 1 && history.state !== null")
+	for _, c := range [][2]string{{"back", "0"}, {"forward", "1"}, {"back", "0"}} {
+		b.eval("history." + c[0] + "()")
+		b.until(shown + " === " + c[1] + ` && document.querySelector("table")`)
+	}
 
 	b.resize(look{390, "light"})
 	b.shoot("table-phone")
