@@ -34,8 +34,8 @@ func TestThePageHasNoStylesOrScriptsOfItsOwn(t *testing.T) {
 			t.Errorf("index.html contains %q", bad)
 		}
 	}
-	if strings.Count(page, "<script") != 1 || !strings.Contains(page, `<script type="module" src="main.js">`) {
-		t.Error("index.html has other scripts than main.js")
+	if strings.Count(page, "<script") != 2 || !strings.Contains(page, `<script defer src="file.js">`) || !strings.Contains(page, `<script type="module" src="main.js">`) {
+		t.Error("index.html has other scripts than file.js and main.js")
 	}
 }
 

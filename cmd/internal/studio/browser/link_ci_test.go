@@ -26,6 +26,29 @@ func TestLinksOfTheFirstReleaseOpen(t *testing.T) {
 	}
 }
 
+// These are links as release 0.18.0 wrote them.
+func TestLinksWithoutAJobTimeOrADraftKeepTheirVerdict(t *testing.T) {
+	const source = "eJwti0EKgDAMBL-y9G5prw0-JmKQgkSIsRRfb0Uve5iZbWzoBSnGTDidzce4oKPMSATRlWDXLlhkq_rxjAn9d1UbW2V1hFvsCKN4jw-vtxqu"
+	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
+	for _, c := range [][2]string{
+		{"protocol=ttl&guard=none&ttl=10s&faults=pause=1&stop=pause&for=9.5s&tab=race", "safe"},
+		{"protocol=row-lease&lock-at-most-for=10s&work=6s&faults=pause=1&stop=pause&for=5s&tab=race", "unsafe"},
+		{"protocol=zookeeper&job-time=20s&session-timeout=10s&faults=pause=1&stop=pause&for=3s&tab=race", "safe"},
+		{"protocol=terraform&lease-duration=10s&faults=pause=1&stop=pause&for=15s&tab=race", "safe"},
+		{"timing=any&tab=playground&src=" + source, "unsafe"},
+	} {
+		b.load("#v=1&" + c[0])
+		if strings.HasSuffix(c[0], source) {
+			b.editorHas("invariant")
+			b.click("#check")
+		}
+		b.verdict(c[1])
+		if problem := b.text(".notice:not([hidden]), .error"); problem != "" {
+			t.Errorf("%s: %s", c[0], problem)
+		}
+	}
+}
+
 func TestHistoryAndReload(t *testing.T) {
 	const fenced = `[data-preset="fenced"][aria-pressed="true"]`
 	b := open(t, inProgram(), "", usual)

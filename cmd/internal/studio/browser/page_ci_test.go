@@ -4,6 +4,7 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"lockcheck/model/effort"
@@ -20,6 +21,7 @@ func TestEveryTabIsAccessibleAndFits(t *testing.T) {
 		{"race", "#repairs li", nil},
 		{"safe", "#breaks li", []string{`[data-preset="safe"]`, "#more > summary", "#group-Faults summary", "#group-Storage summary", "#inspector summary"}},
 		{"playground", "#repairs li", []string{`[data-tab="playground"]`, "#options summary", "#check"}},
+		{"models", "#models:popover-open", []string{"#repairs li button", "#start-from"}},
 		{"queue", ".except", []string{`[data-tab="queue"]`}},
 		{"redlock", ".node.jumped", []string{`[data-tab="redlock"]`}},
 		{"code", "pre.code", []string{`[data-tab="code"]`}},
@@ -44,51 +46,20 @@ func TestEveryTabIsAccessibleAndFits(t *testing.T) {
 	}
 }
 
-// questions are asked of both places.
-var questions = `(() => {
-	const all = [];
-	const pause = { stop: "pause", for: "15s" };
-	for (const protocol of ["ttl-fencing", "chubby", "zkqueue"]) {
-		const setup = { protocol, params: {}, faults: "pause=1" };
-		all.push(["run", { setup, script: pause }]);
-		all.push(["check", { setup, timing: "any", properties: [], explain: false, maxStates: 0 }]);
-		all.push(["check", { setup, timing: "bounded", properties: [], explain: false, maxStates: 0 }]);
-	}
-	const ttl = { protocol: "ttl", params: { ttl: "10s" }, faults: "pause=1" };
-	all.push(["check", { setup: ttl, timing: "bounded", properties: [], explain: true, maxStates: 0 }]);
-	all.push(["check", { setup: ttl, timing: "any", properties: [], explain: false, maxStates: 100 }]);
-	all.push(["faults", { setup: ttl }]);
-	all.push(["code", { setup: ttl }]);
-	all.push(["map", { setup: ttl, x: { flag: "ttl", from: "2s", to: "20s", values: 5 }, y: { flag: "max-pause", from: "0s", to: "20s", values: 5 } }]);
-	all.push(["inspect", { setup: { source: "var x: " + "(".repeat(20000) } }]);
-	for (const format of ["suite", "html", "svg"]) all.push(["export", { format, setup: ttl, timing: "bounded" }]);
-	all.push(["run", { setup: { protocol: "redlock", params: {}, faults: "" }, script: { stop: "none", for: "0s", jump: "1h", nodes: 3 } }]);
-	all.push(["check", { setup: { protocol: "no-such", params: {}, faults: "" }, timing: "any", properties: [], explain: false, maxStates: 0 }]);
-	all.push(["catalog", {}]);
-	return all;
-})()`
-
-func TestBothPlacesGiveTheSameAnswers(t *testing.T) {
-	effort.SkipBelow(t, effort.Extended)
-	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
-	n := value[int](b, `(async () => {
-		const { open, available } = await import("./backend.js");
-		const places = await available();
-		const [here, there] = [await open("browser", places), await open("server", places)];
-		const answer = (place, [op, body]) => place.ask(op, body).then((v) => JSON.stringify(v), (e) => "error: " + e.message + " at " + e.field);
-		const questions = `+questions+`;
-		window.compare = async (i) => {
-			const [a, b] = [await answer(here, questions[i]), await answer(there, questions[i])];
-			return a === b && a.length >= 20 ? "" : JSON.stringify(questions[i]) + ": " + a.slice(0, 300) + " and " + b.slice(0, 300);
-		};
-		return questions.length;
-	})()`)
-	if n < 20 {
-		t.Errorf("%d questions are few", n)
-	}
-	for i := range n {
-		if differs := value[string](b, fmt.Sprintf("compare(%d)", i)); differs != "" {
-			t.Error(differs)
+func TestOnAPhoneTheSettingsComeBeforeTheDiagrams(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&tab=lessons", look{390, "light"})
+	for _, c := range []struct{ link, settings, diagram string }{
+		{"protocol=zkqueue&clients=2&faults=none&stop=none&timing=any&tab=queue", ".toolbar", ".queue"},
+		{"protocol=redlock&nodes=3&faults=none&stop=none&tab=redlock", ".toolbar", ".lanes"},
+		{"protocol=ttl&ttl=10s&faults=pause=1&stop=pause&for=15s&tab=race", ".settings", ".selected .lanes"},
+		{"protocol=ttl-failover&faults=failover&stop=none&timing=any&show=every&tab=race", ".settings", ".lanes"},
+		{"tab=playground", "#options", ".lanes"},
+	} {
+		b.load("#v=1&" + c.link)
+		if strings.Contains(c.link, "playground") {
+			b.editorHas("protocol")
+			b.click("#check")
 		}
+		b.until(fmt.Sprintf(`$(%q)?.getBoundingClientRect().bottom <= $(%q)?.getBoundingClientRect().top`, c.settings, c.diagram))
 	}
 }

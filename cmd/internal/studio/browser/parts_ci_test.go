@@ -45,7 +45,7 @@ func TestClockJumpsAreVisible(t *testing.T) {
 	b.until(`$$(".pane").length === 1 && $$(".row.fault").length === 1`)
 	b.shoot("one-clock-jump")
 
-	b.load("#v=1&protocol=redlock&ttl=10s&faults=none&stop=none&jump=15s&jumps=3")
+	b.load("#v=1&protocol=redlock&ttl=10s&job-time=1s&faults=none&stop=none&jump=15s&jumps=3")
 	b.says(".timeline .jump", "3 jumps")
 	b.shoot("three-clock-jumps")
 }
@@ -82,7 +82,10 @@ func TestEachTabOpensOnItsLesson(t *testing.T) {
 			b.says("main", c.says)
 			b.until(`!$(".stale, .checking, .busy")`)
 			b.shoot(fmt.Sprintf("%s-%d", c.tab, width))
-			b.inView(c.ready, ".lesson-link")
+			b.inView(".lesson-link")
+			if width == 1280 || c.tab == "race" { // on a phone, the other tabs begin with their settings
+				b.inView(c.ready)
+			}
 			if text := b.text("main"); strings.Contains(text, c.never) {
 				t.Errorf("%s says %q: %s", c.tab, c.never, text)
 			}

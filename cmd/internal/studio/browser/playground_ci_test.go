@@ -35,6 +35,22 @@ func (b *tab) editorHas(text string) {
 	b.until(fmt.Sprintf(`%s?.textContent.includes(%q)`, editor, text))
 }
 
+// startFrom picks a model or a draft from the menu.
+func (b *tab) startFrom(model string) {
+	b.Helper()
+	b.click("#start-from")
+	b.click(fmt.Sprintf("[data-model=%q]", model))
+}
+
+// savedModel returns the text that Share saves.
+func (b *tab) savedModel() string {
+	b.Helper()
+	b.click("#share")
+	_, text, _ := strings.Cut(b.downloaded(`[data-format="model"]`), "\n")
+	b.click("#share")
+	return text
+}
+
 func TestPlaygroundChecksASpec(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
@@ -49,7 +65,7 @@ func TestPlaygroundChecksASpec(t *testing.T) {
 	b.click("#repairs li button")
 	b.verdict("safe")
 
-	b.choose("#start-from", "ttl") // includes the library's parts
+	b.startFrom("ttl") // includes the library's parts
 	b.says("#verdict", "out of date")
 	b.editorHas("Kleppmann")
 	b.click("#check")
@@ -87,10 +103,8 @@ func TestPlaygroundCheckCanBeCancelled(t *testing.T) {
 func TestPlaygroundKeepsItsText(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), playground, usual)
-	b.until(`location.hash.includes("src=")`)
-	starter := value[string](b, "location.hash")
 	b.edit(markupSpec)
-	b.until(fmt.Sprintf("location.hash !== %q", starter))
+	b.linkHas(markupSpec)
 	link := value[string](b, "location.hash")
 	b.edit("-- my draft")
 
@@ -109,8 +123,14 @@ func TestPlaygroundKeepsItsText(t *testing.T) {
 	b.load(link)
 	b.editorHas(markupSpec)
 	b.edit("-- edited from a link")
-	b.choose("#start-from", "draft-2")
+	b.startFrom("draft-2")
 	b.editorHas("-- my draft")
+}
+
+// linkHas waits until the link has followed the editor's text.
+func (b *tab) linkHas(text string) {
+	b.Helper()
+	b.until(fmt.Sprintf(`(await (await import("./link.js")).unpack(new URLSearchParams(location.hash).get("src"), 1e6).catch(() => "")).includes(%q)`, text))
 }
 
 // typeSpace adds a space at the start of the editor's text.
@@ -121,13 +141,13 @@ func (b *tab) typeSpace() {
 }
 
 func TestLookingAtOtherModelsReplacesNoDraft(t *testing.T) {
-	const drafts = `$$("#start-from [value^=draft-]").length`
+	const drafts = `$$("[data-model^=draft-]").length`
 	b := open(t, inProgram(), playground, usual)
 	b.eval(`localStorage.setItem("lockcheck.previous", "-- from an earlier release")`)
 	b.edit("-- my own model")
 	b.typeSpace()
 	for _, model := range [][2]string{{"ttl", "Kleppmann"}, {"starter", "A rule is one atomic step"}} {
-		b.choose("#start-from", model[0])
+		b.startFrom(model[0])
 		b.editorHas(model[1])
 		b.typeSpace()
 		b.says("#discard", "Delete draft")
@@ -135,9 +155,9 @@ func TestLookingAtOtherModelsReplacesNoDraft(t *testing.T) {
 
 	b.load(playground)
 	b.until(drafts + " === 4")
-	b.choose("#start-from", "draft-4")
+	b.startFrom("draft-4")
 	b.editorHas("-- from an earlier release")
-	b.choose("#start-from", "draft-3")
+	b.startFrom("draft-3")
 	b.editorHas("-- my own model")
 	b.eval(editor + `.querySelector(".cm-content").focus()`)
 	b.do(chromedp.KeyEvent("z", chromedp.KeyModifiers(input.ModifierCtrl)))
@@ -148,7 +168,7 @@ func TestLookingAtOtherModelsReplacesNoDraft(t *testing.T) {
 	b.eval("window.confirm = () => true")
 	b.click("#discard")
 	b.until(drafts + " === 4")
-	b.says("#start-from", "-- my own model")
+	b.says("#models", "-- my own model")
 }
 
 func TestAnErrorStandsBesideNoOtherSpecsRun(t *testing.T) {
@@ -183,14 +203,16 @@ func TestPlaygroundSharesOnlyWhatItShows(t *testing.T) {
 	b.says("#verdict", "out of date")
 	refuses()
 
-	b.choose("#start-from", "ttl")
+	b.startFrom("ttl")
 	b.editorHas("Kleppmann")
 	b.click("#options summary")
 	b.click(`[name="timing"][value="bounded"]`)
 	b.exists("#p-max-pause")
 	b.write("#p-max-pause", "45s")
+	b.write("#p-job-time", "1s")
 	b.click("#check")
 	b.says(".pane:not(.stale) .scope", "One schedule that fails")
+	b.says("#repairs button", "Try as a setting") // a library part declares the guard
 	b.click(`#repairs [data-flags*="fencing"], #repairs [data-flags*="reject-lower"]`)
 	b.verdict("safe")
 	b.says(".pane:not(.stale) h2", "One schedule")

@@ -47,7 +47,7 @@ func TestThePlaygroundRecovers(t *testing.T) {
 	b.until(recovered)
 
 	b.stopServer()
-	b.choose("#start-from", "ttl")
+	b.startFrom("ttl")
 	b.says(".source .error", "does not respond")
 	b.startServer()
 	b.click(".source .error button")

@@ -4,6 +4,7 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"lockcheck/model/effort"
@@ -27,13 +28,13 @@ func TestRaceChangesNothingInSilence(t *testing.T) {
 	b.write("#for-text", "1m30s")
 	b.chooseLock("node-redlock")
 	b.chooseLock("ttl")
-	b.says(".command", "ttl --max-delay 1m30s --ttl 10s --faults delay=1 --timing bounded")
+	b.says(".command", "ttl --job-time 1s --max-delay 1m30s --ttl 10s --faults delay=1 --timing bounded")
 	b.until(`!$("#extras")`)
 
 	// This lock is about another fault, so it brings its own check.
 	b.chooseLock("ttl-failover")
 	b.says("#changed", "Timing: these durations → any. Other faults: none → failover.")
-	b.says("#extras", "--faults failover")
+	b.says("#extras", "--faults default (failover)")
 }
 
 func TestAnErrorStandsBesideNoOtherLocksRun(t *testing.T) {
@@ -78,25 +79,82 @@ func TestRedlockSurvivesAShortJump(t *testing.T) {
 	b.shoot("redlock-short-jump")
 }
 
-func TestTheJobTimeHasAField(t *testing.T) {
+func TestTheJobTimeHasAVisibleValue(t *testing.T) {
 	for _, c := range []struct{ link, other string }{
-		{"protocol=ttl&ttl=10s&faults=pause=1&stop=pause&for=5s&tab=race", "redis"},
+		{"protocol=ttl&ttl=10s&faults=pause=1&stop=pause&for=5s&tab=race", "shedlock-jdbc"},
 		{"protocol=redlock&ttl=10s&nodes=3&faults=clock-jump=1&stop=none&jump=2s&tab=redlock", "redsync"},
 	} {
 		b := open(t, inProgram(), "#v=1&"+c.link, usual)
 		b.verdict("safe")
-		b.says("#verdict", "Enter yours as “Job time”")
+		b.until(`$("#job-text").value === "0s"`) // for which the link was SAFE before it had a job time
 		b.write("#job-text", "9s")
 		b.verdict("unsafe")
 		b.until(settled)
 		b.agreesWithTheCommandLine(t)
 
 		b.chooseLock(c.other)
-		b.until(`$("#job-text").value === "9s" && !$("#extras")`)
+		b.until(`$("#job-text").value === "9s" && !$("#extras")?.textContent.includes("job-time")`)
 		b.write("#job-text", " ")
-		b.verdict("safe")
-		b.says("#verdict", "the default")
+		b.says("#job-text-error", "Enter a duration")
 	}
+}
+
+func TestRaceOffersOnlyControlsThatDoSomething(t *testing.T) {
+	const offered = `$$("#ttl-text, #job-text").map((e) => e.id + "=" + e.value).join(" ")`
+	b := open(t, inProgram(), "", usual)
+	b.click(`[data-preset="safe"]`)
+	b.write("#for-text", "3s")
+	for _, c := range [][2]string{
+		{"ttl", "ttl-text=10s job-text=1s"},
+		{"terraform", "job-text=1s"},
+		{"zookeeper", "ttl-text=10s"},
+		{"redisson", "ttl-text=10s job-text=1s"},
+	} {
+		b.chooseLock(c[0])
+		b.until(settled)
+		b.verdict("safe")
+		if got := value[string](b, offered); got != c[1] {
+			t.Errorf("%s offers %q, want %q", c[0], got, c[1])
+		}
+		if verdict := b.text("#verdict"); strings.Contains(verdict, "--") {
+			t.Errorf("%s names a flag: %s", c[0], verdict)
+		}
+	}
+	b.click("#more > summary")
+	b.click("#group-Protocol summary")
+	b.choose("#p-renewal", "off") // as Redisson's verdict advises
+	b.until(settled + ` && !$("#verdict").textContent.includes("watchdog")`)
+}
+
+func TestALeaseOnScreenExpires(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	b.chooseLock("object-store")
+	b.verdict("unsafe")
+	b.pick("timing", "any")
+	b.verdict("unsafe")
+
+	b.load("#v=1&protocol=object-store&faults=pause=1&stop=pause&for=90s&tab=race")
+	b.until(`$("#ttl-text")?.value === "60s"`)
+	b.verdict("unsafe")
+	b.click("#more > summary")
+	b.click("#group-Protocol summary")
+	b.until(`$("#p-takeover")?.value === "expired"`)
+}
+
+func TestAShortPauseThatLosesTheLockHasAReason(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&protocol=zookeeper&session-timeout=10s&faults=pause=1&stop=pause&for=8s&tab=race", usual)
+	b.verdict("unsafe")
+	b.says(".selected .reason", "it begins just before a renewal")
+	b.until(settled)
+	b.shoot("zookeeper-8s")
+}
+
+func TestRedlocksIntroductionFitsItsSettings(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	b.click(`[data-tab="redlock"]`)
+	b.says(".intro", "if a clock jumps")
+	b.pick("jumps", "0")
+	b.until(`!$(".intro").textContent.includes("jump")`)
 }
 
 func TestAQueueKeepsNothingOfTheLastLock(t *testing.T) {
@@ -196,4 +254,34 @@ func TestCodeOpensOnTheLockOfTheLastTab(t *testing.T) {
 	b.says("#code-heading", "There is no code for terraform")
 	b.until(`!$("[name=language], pre.code")`)
 	b.shoot("code-none")
+}
+
+func TestCodeMarksItsLanguagesAndKeepsItsChoices(t *testing.T) {
+	const chosen = `$("#protocol").value + " " + $("[name=language]:checked")?.value`
+	b := open(t, inProgram(), "", usual)
+	b.click(`[data-tab="code"]`)
+	b.says(".languages label", "Go | Java (generic) | JavaScript (generic) | Python (generic)")
+	b.shoot("code-ttl")
+	b.chooseLock("zookeeper")
+	b.until(chosen + ` === "zookeeper java"`)
+
+	b.pick("language", "go")
+	b.pick("fence", "false")
+	b.click("[role=tab]:nth-child(2)")
+	b.until(`location.hash.includes("file=")`)
+	file := b.text("[role=tab]:nth-child(2)")
+	b.load(value[string](b, "location.hash"))
+	b.says("[role=tab][aria-selected=true]", file)
+	b.exists(`[name="fence"][value="false"]:checked`)
+
+	b.chooseLock("kazoo")
+	b.pick("language", "python")
+	b.click(`[data-tab="race"]`)
+	b.click(`[data-tab="code"]`)
+	b.until(chosen + ` === "kazoo python"`)
+
+	b.click(`[data-tab="race"]`)
+	b.chooseLock("redisson")
+	b.click(`[data-tab="code"]`)
+	b.until(chosen + ` === "redisson java"`)
 }

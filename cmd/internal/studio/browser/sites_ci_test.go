@@ -4,6 +4,7 @@ package browser
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -27,9 +28,14 @@ var (
 	browser context.Context
 	tools   string // a copy of this folder with its npm packages, beside a copy of ../web
 	sites   struct{ served, exported string }
+
+	exported string // the folder of the exported site
 )
 
-var site = flag.String("site", "", "test the studio at this `URL` instead of building one")
+var (
+	site     = flag.String("site", "", "test the studio at this `URL` instead of building one")
+	packaged = flag.String("program", "", "test the lockcheck at this `path`, which includes the WebAssembly, instead of building one")
+)
 
 func TestMain(m *testing.M) {
 	flag.Parse()
@@ -58,8 +64,8 @@ func setUp(m *testing.M) (int, error) {
 	axe = string(script)
 	sites.served, sites.exported = *site, *site
 	if *site == "" {
-		program = filepath.Join(dir, "lockcheck")
-		exported := filepath.Join(dir, "site")
+		program = cmp.Or(*packaged, filepath.Join(dir, "lockcheck"))
+		exported = filepath.Join(dir, "site")
 		if err := build(program, exported); err != nil {
 			return 1, err
 		}
@@ -101,8 +107,11 @@ func run(dir string, command ...string) error {
 }
 
 // build covers both sources of the WebAssembly: it exports the site as in a fresh clone,
-// and then builds the program as a release does.
+// and then builds the program as a release does. A packaged program only exports the site.
 func build(program, site string) error {
+	if *packaged != "" {
+		return run(filepath.Dir(site), program, "studio", "--export", site) // outside the clone, it cannot build an engine
+	}
 	if err := os.RemoveAll("../web/checker.wasm.gz"); err != nil {
 		return err
 	}

@@ -45,15 +45,30 @@ type tab struct {
 	testing.TB
 	ctx     context.Context
 	address string
+	expects func(problem string) bool // if not nil, accepts some errors in the browser's log
 }
 
 // open shows the studio. At the end of the test there must have been no error, and
 // no request to anybody else. The exported site goes offline once it has loaded.
 func open(t testing.TB, p place, fragment string, l look) *tab {
 	t.Helper()
+	b := openTab(t, p.site, nil)
+	b.resize(l)
+	b.load(fragment)
+	t.Cleanup(func() { b.eval("localStorage.clear()") })
+	if p == inBrowser() && *site == "" {
+		b.says("#place", "nothing leaves your browser")
+		b.offline(true)
+	}
+	return b
+}
+
+// openTab opens an empty tab for the pages below an address.
+func openTab(t testing.TB, address string, expects func(problem string) bool) *tab {
+	t.Helper()
 	ctx, cancel := chromedp.NewContext(browser)
 	t.Cleanup(cancel)
-	b := &tab{TB: t, ctx: ctx, address: p.site}
+	b := &tab{TB: t, ctx: ctx, address: address, expects: expects}
 	chromedp.ListenTarget(ctx, b.hear)
 	if err := chromedp.Run(ctx); err != nil { // makes the tab, which ends with this context
 		t.Fatal(err)
@@ -62,14 +77,7 @@ func open(t testing.TB, p place, fragment string, l look) *tab {
 		page.BringToFront(), // a browser gives little time to what is hidden
 		network.Enable(), log.Enable(),
 	)
-	b.resize(l)
 	b.onLoad(`window.$ = (s) => document.querySelector(s); window.$$ = (s) => [...document.querySelectorAll(s)]`)
-	b.load(fragment)
-	t.Cleanup(func() { b.eval("localStorage.clear()") })
-	if p == inBrowser() && *site == "" {
-		b.says("#place", "nothing leaves your browser")
-		b.offline(true)
-	}
 	return b
 }
 
@@ -106,6 +114,9 @@ func (b *tab) hear(event any) {
 		b.Errorf("the console says something: %s", e.Type)
 	case *log.EventEntryAdded:
 		if strings.HasPrefix(e.Entry.Text, "popovertarget is ignored") { // a table's cells have it for older browsers
+			return
+		}
+		if b.expects != nil && b.expects(e.Entry.Text+" "+e.Entry.URL) {
 			return
 		}
 		b.Errorf("%s: %s %s", e.Entry.Level, e.Entry.Text, e.Entry.URL)

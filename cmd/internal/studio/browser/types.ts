@@ -7,11 +7,11 @@ interface Setup { protocol?: string; source?: string; params: Params; faults: st
 interface Script { stop: string; for: string; jump?: string; nodes?: number }
 interface CheckRequest { setup: Setup; timing: string; properties?: string[] }
 
-interface Param { flag: string; help: string; group: string; kind: string; values?: string[]; lo?: number; hi?: number; default: string }
+interface Param { flag: string; help: string; group: string; kind: string; values?: string[]; lo?: number; hi?: number; default: string; impliesFeature?: boolean }
 interface Protocol {
   name: string; title: string; family: string; spec: string; base?: string; fixed: Params;
   params: Param[]; durations: Param[]; faults: { kind: string; name: string; help: string }[];
-  defaultFaults: string; enabledFaults: string; properties?: string[]; lease: string; pause?: string; scripted: boolean;
+  defaultFaults: string; enabledFaults: string; properties?: string[]; lease: string; pause?: string; scripted: boolean; timing: string;
 }
 interface Preset { id: string; title: string; text: string; setup: Setup; script: Script; timing?: string }
 interface Catalog {
@@ -44,9 +44,10 @@ interface Validity { client: string; from: number; until: number; passed: boolea
 interface Bar { kind: string; lane: number; track: string; from: number; to: number; start: number; end: number; due?: number; labels: string[] }
 interface Write { step: number; client: string; resource: string; token: string; accepted: boolean; stale: boolean; reason: string }
 interface Violation { property: string; step: number; says: string; why: string }
-interface Run { intro: string; view: View; moments: Moment[]; writes: Write[]; violations: Violation[]; bars?: Bar[] }
+interface Run { intro: string; reason?: string; view: View; moments: Moment[]; writes: Write[]; violations: Violation[]; bars?: Bar[] }
 
-interface Remedy { flags: string; params: Params; faults?: string; title: string; helps: boolean; says: string }
+interface Remedy { flags: string; params: Params; faults?: string; title: string; helps: boolean; says: string; edits?: Edit[] }
+interface Edit { from: number; to: number; insert: string }
 interface Answer { clause: string; except: string; sentences: string[]; exposed: string; risks: string[]; facts: { label: string; texts: string[]; command: boolean }[]; findings: FurtherFinding[] }
 interface FurtherFinding { heading: string; sentences: string[]; draw: string; fix: string; verify: string; steps: { number: number; time: string; text: string; fault: string; outcome: string }[] }
 interface Check {
@@ -66,7 +67,8 @@ interface Breaks { breaks: Break[]; tried: number; undecided: number }
 interface Tolerances { figures: { label: string; texts: string[] }[]; command: string }
 interface Explanation { fault_sets?: { minimal?: { faults: Record<string, number | null> }[] } }
 interface Diagnostic { from: number; to: number; line: number; severity: 'error' | 'warning'; message: string }
-interface Inspection { diagnostics: Diagnostic[]; protocol?: Protocol; inactive: string[] }
+interface Inspection { diagnostics: Diagnostic[]; protocol?: Protocol; inactive: string[]; implied?: Params }
+interface Language { name: string; isGeneric?: boolean }
 interface Recipe { file: string; for: string; warning?: string }
 interface TextFile { name: string; type: string; text: string }
 
@@ -91,7 +93,9 @@ interface Query<T> {
 
 /** The settings of one tab. The URL fragment holds them. */
 interface State {
-  tab: string; protocol: string; params: Params; faults: string; properties: string[]; timing: string;
+  tab: string; protocol: string; params: Params; faults: string; properties: string[];
+  /** Empty, in the playground, for the model's own. */
+  timing: string;
   stop: string; for: string; jump: string; jumps: number; compare: boolean; lesson: string;
   /** Which run to draw: "every" (the shortest counterexample), or "schedule" (unless it misses a violation). */
   show: string;
@@ -99,8 +103,16 @@ interface State {
   step: number | null;
   /** The playground's text, compressed. */
   source: string;
-  /** Of the Code tab; empty for the lock's own. */
-  language: string;
+  /** The id of the draft that this text is, or would become with an edit. */
+  draft: string;
+  /** The user has asked for the verdict of this text. */
+  checked: boolean;
+  /** Of the Code tab; empty for the lock's own language and its first file. */
+  language: string; file: string; fence: boolean;
+  /** The Code tab shows the lock of another tab, and the user has chosen nothing there. A link does not hold it. */
+  isBorrowed: boolean;
+  /** Of the lease and the job time, those that do nothing for the lock; null if the tab has no controls for them. A link does not hold it. */
+  inactive: string[] | null;
   /** What else changed with the setting that the user changed last. A link does not hold it. */
   note: { name: string; text: string } | null;
 }

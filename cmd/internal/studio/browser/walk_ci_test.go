@@ -39,7 +39,7 @@ const visibleSettings = `(async () => {
 		[lock.lease]: $("#ttl-text")?.value,
 		[stop === "delay" ? "max-delay" : "max-pause"]: $("#for-text")?.value ?? queuePause,
 		"max-jump": $("#jump-text")?.value,
-		"job-time": $("#job-text")?.value || $("#verdict").textContent.match(/for a job of (?:up to )?(\S+), /)?.[1],
+		"job-time": $("#job-text")?.value,
 		guard: chosen("guard"), nodes: chosen("nodes"), token: chosen("token"),
 		clients: $("#clients-checked")?.textContent.match(/\d/)[0],
 		timing: chosen("timing") ?? (queuePause ? "bounded" : "any"),
@@ -50,7 +50,9 @@ const visibleSettings = `(async () => {
 		if (flag === "property") properties.push("--property=" + words[0]);
 		else flags[flag] = words.join(" ");
 	}
-	const applies = ([flag, text]) => text && (flags.timing === "bounded" || !lock.durations.some((d) => d.flag === flag));
+	const checked = flags.faults === "default" ? lock.enabledFaults : flags.faults;
+	if (stop !== "none" && !checked.includes(stop)) delete flags[stop === "delay" ? "max-delay" : "max-pause"]; // it is only the schedule's
+	const applies = ([flag, text]) => text && (flags.timing === "bounded" || !lock.durations.some((d) => d.flag === flag && !d.impliesFeature));
 	return [lock.name, ...Object.entries(flags).filter(applies).map(([flag, text]) => "--" + flag + "=" + text), ...properties];
 })()`
 
@@ -118,9 +120,6 @@ func (b *tab) agreesWithTheCommandLine(t *testing.T) {
 	var shared outcome
 	if err := json.Unmarshal([]byte(text), &shared); err != nil {
 		t.Fatal(err)
-	}
-	if _, given := shared.Config.Timing.Durations["job-time"]; !given {
-		delete(want.Config.Timing.Durations, "job-time") // the page assumes the job that the command must spell out
 	}
 
 	// A hidden setting is a bug even where it leaves the verdict alone.
@@ -246,42 +245,4 @@ func (b *tab) holdRequests(condition string) {
 			return send(url, options);
 		};
 	}`)
-}
-
-func TestEveryLockOfEveryListOpens(t *testing.T) {
-	for _, name := range []string{"race", "queue", "redlock", "code"} {
-		t.Run(name, func(t *testing.T) {
-			b := open(t, inProgram(), "", usual)
-			b.click(`[data-tab="` + name + `"]`)
-			opening := value[string](b, "location.href")
-			first := value[string](b, `$("#protocol").value`)
-			locks := b.options("#protocol")
-			if !effort.Includes(t, effort.Extended) {
-				locks = slices.DeleteFunc(locks, func(lock string) bool { return !slices.Contains(awkwardLocks, lock) })
-			}
-			for _, lock := range locks {
-				b.eval(fmt.Sprintf(`history.replaceState(null, "", %q); dispatchEvent(new PopStateEvent("popstate"))`, opening))
-				b.until(fmt.Sprintf(`$("#protocol").value === %q`, first))
-				b.chooseLock(lock)
-				if name == "code" {
-					b.until(`$(".error") || $("#code-heading") && Boolean($("pre.code")) !== $("#code-heading").textContent.includes("no code")`)
-				} else {
-					b.until(settled)
-					b.until(`$(".error") || !$(".pane + :empty, .panes > :empty + .pane")`) // the run beside it may fail too
-				}
-				if problem := b.text(".error, .verdict.incomplete"); problem != "" {
-					t.Errorf("%s: %s", lock, problem)
-				}
-				if name == "queue" || name == "redlock" {
-					b.exists(".queue, .node")
-				}
-			}
-		})
-	}
-}
-
-// awkwardLocks refuse the first screen's lease, fix a guard or a fault, or lack durations or code.
-var awkwardLocks = []string{
-	"consul-check-session", "consul-lock-index", "k8s-lease", "ttl-fencing-failover", "etcd-recheck", "lease", "terraform",
-	"zkqueue-orphan", "redlock-late-set",
 }

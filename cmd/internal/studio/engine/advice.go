@@ -8,15 +8,15 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/request"
-	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/roles"
 	"lockcheck/out"
+	"lockcheck/specs"
 )
 
 // inPageTerms rewrites the terminal's advice where the page has another way to the same end.
 var inPageTerms = strings.NewReplacer(
 	"use --deadlock off", "add a line to the spec that says when: `cover \"done\" CONDITION; --! final`",
+	"add --job-time with", "set “Job time” to",
+	"Give yours with --job-time.", "Enter yours as “Job time”.",
 	"raise --max-states", smallerCheck+"--max-states",
 	"raise --max-depth", smallerCheck+"--max-depth",
 	"raise --memory", smallerCheck+"--memory",
@@ -27,15 +27,20 @@ const smallerCheck = "allow fewer clients, faults or values, because this page h
 
 var flagPattern = regexp.MustCompile(`--[a-z][a-z0-9-]*`)
 
+// renewalWarning matches the one about a product's option for a fixed lease, which has no control of its own.
+var renewalWarning = regexp.MustCompile(`--\S+ keeps the watchdog\. (If you pass a \w+), give --\S+\.`)
+
+const renewalAdvice = "A watchdog renews this lease. $1, set “Renewal” to off under “More settings”."
+
 // pageAnswer returns the answer of a report, with advice that a reader of the page can follow.
 func pageAnswer(p *plan.Plan, r *report.Report) out.Answer {
 	a := out.AnswerOf(r)
+	a.Clause = inPageTerms.Replace(a.Clause)
 	prose := []string{a.Clause}
-	jobAdvice := jobTimeAdvice(p)
 	rewrite := func(texts []string) []string {
 		rewritten := []string{}
 		for _, text := range texts {
-			text = strings.ReplaceAll(text, giveJobTime, jobAdvice)
+			text = renewalWarning.ReplaceAllString(text, renewalAdvice)
 			rewritten = append(rewritten, inPageTerms.Replace(text))
 		}
 		prose = append(prose, rewritten...)
@@ -49,47 +54,22 @@ func pageAnswer(p *plan.Plan, r *report.Report) out.Answer {
 	}
 
 	// The commands for a user's spec need its file, which exists only in the page so far.
-	if missing := flagsWithoutControl(p, prose); missing != nil && p.Target.Entry == nil {
+	if missing := flagsWithoutControl(p, prose); missing != nil {
 		text := "this page has no " + phrase.And(missing) + "; save your spec under Share, and run the command below with the flag"
 		a.Facts = append(a.Facts, out.AnswerFact{Label: "Command line", Texts: []string{text}})
 	}
 	return a
 }
 
-const giveJobTime = "Give yours with --" + request.JobTimeFlag + "."
-
-// jobTimeAdvice replaces giveJobTime. The page has a field only for a duration that the spec
-// declares, so other specs take the job's length as their work time.
-func jobTimeAdvice(p *plan.Plan) string {
-	m := p.Target.Peek()
-	flag := roles.Flag(m, "work")
-	for _, duration := range murphi.Durations(m) {
-		if duration.Flag == request.JobTimeFlag {
-			flag = duration.Flag
-		}
-	}
-	if flag == "" {
-		return giveJobTime
-	}
-
-	label := strings.ToUpper(flag[:1]) + strings.ReplaceAll(flag[1:], "-", " ")
-	switch {
-	case p.Target.Entry == nil:
-		return "To change it, set “" + label + "” under “Parameters and faults”."
-	case flag != request.JobTimeFlag:
-		return "To change it, set “" + label + "” under “More settings”."
-	}
-	return "Enter yours as “" + label + "”."
-}
-
-// flagsWithoutControl returns the flags that some texts name, and that the playground cannot set.
+// flagsWithoutControl returns the flags that some texts about a user's spec name, and that the playground cannot set.
 func flagsWithoutControl(p *plan.Plan, texts []string) []string {
-	controls := []string{"--faults", "--timing", "--fencing"}
-	for _, param := range murphi.Params(p.Target.Peek()) {
-		controls = append(controls, "--"+param.Flag)
+	if p.Target.Entry != nil {
+		return nil
 	}
-	for _, duration := range murphi.Durations(p.Target.Peek()) {
-		controls = append(controls, "--"+duration.Flag)
+	controls := []string{"--faults", "--timing", "--fencing"}
+	protocol := protocolOf(p.Target.Peek(), &specs.Entry{})
+	for _, param := range slices.Concat(protocol.Params, protocol.Durations) {
+		controls = append(controls, "--"+param.Flag)
 	}
 
 	var missing []string

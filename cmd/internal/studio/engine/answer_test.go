@@ -17,7 +17,6 @@ func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
 			t.Fatal(err)
 		}
 		terminal := strings.Join(strings.Fields(c.Text), " ")
-		terminal = strings.ReplaceAll(terminal, giveJobTime, "Enter yours as “Job time”.")
 		a := c.Answer
 		parts := slices.Concat([]string{a.Clause, a.Except, a.Exposed}, a.Sentences, a.Risks)
 		if all := strings.Join(parts, " "); !strings.Contains(all, want) {
@@ -41,16 +40,61 @@ func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
 	}
 }
 
-func TestADefaultJobNamesTheFieldThatChangesIt(t *testing.T) {
-	shortPause := map[string]string{"max-pause": "1s"}
-	for protocol, want := range map[string]string{
-		"ttl":       "Enter yours as “Job time”.",
-		"row-lease": "To change it, set “Work” under “More settings”.",
+// Each of these was SAFE while the engine added a setting or took one on trust.
+func TestTheVerdictRestsOnNoHiddenSetting(t *testing.T) {
+	const timer = `--! duration WAIT 1s "wait"
+--! timed-by-default
+var x: 0..2; startstate x := 0; end;
+rule "Early"  --! delay [0s, 0s]
+  x = 0 ==> begin x := 1; end;
+rule "Late"  --! delay [WAIT, WAIT]
+  x = 0 ==> begin x := 2; end;
+rule "Back" x = 1 ==> begin x := 0; end;
+invariant "early" x != 2;`
+	paused := func(protocol, lease, pause string) CheckRequest {
+		return CheckRequest{Setup: Setup{Protocol: protocol, Params: map[string]string{lease: "10s", "max-pause": pause}, Faults: "pause=1"}, Timing: "bounded"}
+	}
+	for _, c := range []struct {
+		request       CheckRequest
+		verdict, says string
+	}{
+		{paused("object-store", "lease-duration", "15s"), "unsafe", "turns on --takeover expired"},
+		{paused("ttl", "ttl", "5s"), "incomplete", "set “Job time” to the longest"},
+		{paused("row-lease", "lock-at-most-for", "5s"), "incomplete", "set “Job time” to the longest"},
+		{paused("redisson", "ttl", "5s"), "safe", "If you pass a leaseTime, set “Renewal” to off"},
+		{CheckRequest{Setup: Setup{Source: timer}}, "safe", ""},
+		{CheckRequest{Setup: Setup{Source: timer}, Timing: "any"}, "unsafe", ""},
 	} {
-		setup := Setup{Protocol: protocol, Params: shortPause, Faults: "pause=1"}
-		c := askFor[Check](t, OpCheck, CheckRequest{Setup: setup, Timing: "bounded", Brief: true})
-		if text := fmt.Sprint(c.Answer.Sentences); !strings.Contains(text, want) || strings.Contains(text, "Give yours") {
-			t.Errorf("%s: want %q in %s", protocol, want, text)
+		c.request.Brief = true
+		check := askFor[Check](t, OpCheck, c.request)
+		text := fmt.Sprint(check.Answer)
+		if check.Verdict != c.verdict || !strings.Contains(text, c.says) || strings.Contains(text, "--lease-time") {
+			t.Errorf("%s is %s, want %s with %q: %s", check.Command, check.Verdict, c.verdict, c.says, text)
+		}
+	}
+	if timing := inspectSource(t, timer).Protocol.Timing; timing != "bounded" {
+		t.Errorf("the page would show the timing %q", timing)
+	}
+}
+
+func TestAnInspectionNamesWhatTheLeaseTurnsOn(t *testing.T) {
+	setup := Setup{Protocol: "object-store", Params: map[string]string{"lease-duration": "10s"}}
+	if found := askFor[Inspection](t, OpInspect, CheckRequest{Setup: setup, Timing: "bounded"}); found.Implied["takeover"] != "expired" {
+		t.Errorf("got %+v", found)
+	}
+}
+
+func TestAPauseThatIsShorterThanTheLeaseHasAReason(t *testing.T) {
+	for _, c := range []struct{ protocol, params, want string }{
+		{"zookeeper", "session-timeout=10s max-pause=8s", "A's pause is shorter than the lease of 10 s, but it begins just before a renewal, with only 8 s left."},
+		{"ttl", "ttl=10s max-pause=8s job-time=5s", "but it begins late in the job"},
+		{"ttl", "ttl=10s max-pause=15s job-time=5s", ""},
+		{"zookeeper", "session-timeout=10s max-pause=15s", ""},
+	} {
+		setup := Setup{Protocol: c.protocol, Params: paramsOf(c.params), Faults: "pause=1"}
+		reason := askFor[Check](t, OpCheck, CheckRequest{Setup: setup, Timing: "bounded", Brief: true}).Run.Reason
+		if !strings.Contains(reason, c.want) || c.want == "" && reason != "" {
+			t.Errorf("%s %s: got %q, want %q", c.protocol, c.params, reason, c.want)
 		}
 	}
 }

@@ -67,13 +67,14 @@ type RunRequest struct {
 
 // Run is a run of the model, step by step: a scripted one, or a counterexample.
 type Run struct {
-	Command    string          `json:"command"` // of the check that includes this run, as one would type it
-	Story      string          `json:"story"`   // in a sentence or two
-	Intro      string          `json:"intro"`   // a scripted run's story without its ending
-	View       json.RawMessage `json:"view"`    // start, steps, clients and beliefs: see View in package out
-	SVG        string          `json:"svg"`     // the lanes, a .row with data-from and data-to for each step
-	Moments    []Moment        `json:"moments"` // by state, the start first
-	Writes     []Write         `json:"writes"`  // in the order in which storage judges them
+	Command    string          `json:"command"`          // of the check that includes this run, as one would type it
+	Story      string          `json:"story"`            // in a sentence or two
+	Intro      string          `json:"intro"`            // a scripted run's story without its ending
+	Reason     string          `json:"reason,omitempty"` // why a pause that is shorter than the lease loses it
+	View       json.RawMessage `json:"view"`             // start, steps, clients and beliefs: see View in package out
+	SVG        string          `json:"svg"`              // the lanes, a .row with data-from and data-to for each step
+	Moments    []Moment        `json:"moments"`          // by state, the start first
+	Writes     []Write         `json:"writes"`           // in the order in which storage judges them
 	Violations []Violation     `json:"violations"`
 	Bars       []out.Bar       `json:"bars,omitempty"` // leases, renewals and faults, where time passes
 	Ends       string          `json:"ends"`           // why nothing follows
@@ -170,7 +171,7 @@ type Violation struct {
 // CheckRequest asks for an exhaustive check.
 type CheckRequest struct {
 	Setup      Setup    `json:"setup"`
-	Timing     string   `json:"timing"`            // any or bounded
+	Timing     string   `json:"timing"`            // any, bounded, or empty for the model's own
 	Properties []string `json:"properties"`        // none: those that the protocol promises
 	Explain    bool     `json:"explain"`           // with margin, remedies and counterexample
 	MaxStates  int64    `json:"maxStates"`         // 0: as many as the place allows
@@ -240,6 +241,9 @@ type Inspection struct {
 	Diagnostics []Diagnostic `json:"diagnostics"`
 	Protocol    *Protocol    `json:"protocol,omitempty"` // of a source without errors
 	Inactive    []string     `json:"inactive"`           // a library protocol's flags that have no effect
+
+	// Implied holds the parameters that other settings have turned on.
+	Implied map[string]string `json:"implied,omitempty"`
 }
 
 // Diagnostic is an error or warning in a source. Offsets count UTF-16 code units, as
@@ -265,6 +269,14 @@ type Remedy struct {
 	Title  string            `json:"title"`
 	Helps  bool              `json:"helps"`
 	Says   string            `json:"says"`
+	Edits  []Edit            `json:"edits,omitempty"` // write it into a source, if that declares its parameters
+}
+
+// Edit replaces a part of a source. Offsets are as in a [Diagnostic].
+type Edit struct {
+	From   int    `json:"from"`
+	To     int    `json:"to"`
+	Insert string `json:"insert"`
 }
 
 // Progress comes while a check runs.
@@ -318,19 +330,25 @@ type FaultsRequest struct {
 // CodeRequest asks for code of the lock and of the guard.
 type CodeRequest struct {
 	Setup    Setup  `json:"setup"`
-	Language string `json:"language,omitempty"` // the product's if empty, or if the lock has no code in it
+	Language string `json:"language,omitempty"` // if empty, or without code, one in which the lock has its own
 	Fence    bool   `json:"fence,omitempty"`    // add fencing to the generated client
 }
 
 // Code is a set of files.
 type Code struct {
-	Languages []string   `json:"languages"` // in which the lock has code
+	Languages []Language `json:"languages"` // in which there is code
 	Language  string     `json:"language"`  // of Files
 	Files     []CodeFile `json:"files"`
 	Notes     []string   `json:"notes"` // about the generated client, or why there is none
 	Recipe    *Recipe    `json:"recipe,omitempty"`
 	// Warning names the faults that need another lock, whatever the code does.
 	Warning string `json:"warning,omitempty"`
+}
+
+// Language is one in which there is code for a lock.
+type Language struct {
+	Name      string `json:"name"`
+	IsGeneric bool   `json:"isGeneric,omitempty"` // there is only the version check, although the lock has other code
 }
 
 // CodeFile is a file of the generated client, or a recipe.
@@ -355,7 +373,7 @@ type File struct {
 }
 
 // ExportRequest asks for a file with the verdict of a check and the run that is on screen.
-// That is its counterexample, unless Run or Example says otherwise.
+// That is its counterexample, unless Run or Example says otherwise. A picture of a SAFE without Run has the example.
 type ExportRequest struct {
 	Format     string   `json:"format"` // svg, html, json, itf, dot, dot-lanes, mermaid, md or suite
 	Setup      Setup    `json:"setup"`
@@ -394,6 +412,7 @@ type Protocol struct {
 	Lease     string            `json:"lease"`    // the duration that is its TTL: ttl, session-timeout, lease
 	Scripted  bool              `json:"scripted"` // whether there is a scripted run of it
 
+	Timing        string   `json:"timing"`               // of a check that names none
 	Pause         string   `json:"pause,omitempty"`      // the duration that bounds a pause
 	Base          string   `json:"base,omitempty"`       // the protocol that models a product
 	EnabledFaults string   `json:"enabledFaults"`        // the default faults, spelled out
@@ -410,6 +429,9 @@ type Param struct {
 	Lo      int64    `json:"lo,omitempty"`
 	Hi      int64    `json:"hi,omitempty"`
 	Default string   `json:"default"`
+
+	// ImpliesFeature says that giving this duration may turn on the feature that it describes.
+	ImpliesFeature bool `json:"impliesFeature,omitempty"`
 }
 
 // Fault is a kind of fault that a protocol knows.

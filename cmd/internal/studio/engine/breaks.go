@@ -90,7 +90,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 // singleChanges lists the changes to try, the most telling first: crossing the margin,
 // undoing a choice, dropping the time bounds, one more fault, any other value.
 func singleChanges(p *plan.Plan, r *CheckRequest, margin *report.Margin) []Break {
-	same := Break{Setup: r.Setup, Timing: cmp.Or(r.Timing, "any"), Properties: r.Properties}
+	same := Break{Setup: r.Setup, Timing: r.Timing, Properties: r.Properties}
 	var changes, others []Break
 	if margin != nil && margin.FirstUnsafe != "" {
 		changes = append(changes, same.withParam(p, margin.Flag, margin.FirstUnsafe, "the smallest value found unsafe"))

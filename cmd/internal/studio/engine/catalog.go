@@ -8,8 +8,10 @@ import (
 	"strings"
 	"sync"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
@@ -69,6 +71,10 @@ func protocolOf(m *syntax.Model, e *specs.Entry) Protocol {
 		Lease: roles.DurationFlag(m, "lease"), Pause: roles.DurationFlag(m, "max-pause"),
 		Scripted: scriptable(m) && e.Params["hits"] != "waiters", // the schedule needs a fault at the holder
 	}
+	p.Timing = "any"
+	if m.Head.TimedByDefault {
+		p.Timing = "bounded"
+	}
 	if h := m.Head.Protocol; h != nil && p.Title == "" {
 		p.Title = h.Title
 	}
@@ -85,16 +91,29 @@ func protocolOf(m *syntax.Model, e *specs.Entry) Protocol {
 	}
 	t := &plan.Target{Name: e.Name, Entry: e}
 	for _, d := range murphi.Durations(m) {
-		q := Param{Flag: d.Flag, Help: d.Ann.Help, Kind: "time", Group: "Durations", Default: t.Default(d)}
+		q := Param{Flag: d.Flag, Help: d.Ann.Help, Kind: "time", Group: "Durations", Default: t.Default(d), ImpliesFeature: d.Ann.Implies.Flag != ""}
 		if d.Dimension == murphi.Percentage {
 			q.Kind = "rate"
 		}
 		p.Durations = append(p.Durations, q)
 	}
+	if lacksJobTime(m, e, p.Durations) {
+		p.Durations = append(p.Durations, jobTime)
+	}
 	for _, kind := range m.FaultKinds() {
 		p.Faults = append(p.Faults, faultOf(m, e.Backend, kind))
 	}
 	return p
+}
+
+// jobTime is the flag that `lockcheck check` also takes for a model that does not declare it.
+var jobTime = Param{Flag: request.JobTimeFlag, Help: "longest time from acquiring the lock to the last write", Kind: "time", Group: "Durations"}
+
+// lacksJobTime reports whether a model takes a job time that is none of its own durations.
+func lacksJobTime(m *syntax.Model, e *specs.Entry, own []Param) bool {
+	option, _ := options.Of(m, *e).Find(request.JobTimeFlag)
+	isDeclared := slices.ContainsFunc(own, func(d Param) bool { return d.Flag == option.Flag })
+	return option.Flag == request.JobTimeFlag && !isDeclared
 }
 
 // defaultFaults spells out the faults that apply if a request names none.

@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/out"
 )
@@ -31,9 +30,6 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 		Command: "lockcheck check " + r.Command, Remedies: []Remedy{}, Meanings: map[string]string{}, Caveats: caveats(r),
 		Answer: pageAnswer(p, r),
 	}
-	if job := assumedJob(ctx, p, r); job != "" {
-		c.Command += " --" + request.JobTimeFlag + " " + job
-	}
 	if c.Result, err = compact(func(w io.Writer) error { return out.JSON(w, r) }); err != nil {
 		return nil, err
 	}
@@ -42,9 +38,14 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 	}
 	if q := r.Violation(); q != nil {
 		for _, m := range r.Remedies {
-			if m.Params != nil { // nobody can deploy "--faults none"
-				c.Remedies = append(c.Remedies, remedyOf(m, q.Name))
+			if m.Params == nil { // nobody can deploy "--faults none"
+				continue
 			}
+			remedy := remedyOf(m, q.Name)
+			if req.Setup.Source != "" {
+				remedy.Edits = e.editsFor(req, m.Params)
+			}
+			c.Remedies = append(c.Remedies, remedy)
 		}
 		c.Shortest = showsShortest(r, q)
 		c.Run, err = counterexample(p, r)

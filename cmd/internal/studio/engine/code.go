@@ -35,31 +35,66 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	}
 
 	entry := p.Target.Entry
-	a := &Code{Languages: []string{}, Files: []CodeFile{}, Notes: []string{}, Warning: fatalFaults(p)}
-	for _, language := range code.RecipeLanguages() {
-		_, hasRecipe := recipe.ForLock(p, language)
-		if hasRecipe || language == clientLanguage && client != nil {
-			a.Languages = append(a.Languages, language)
-		}
-	}
-	a.Language = clientLanguage
-	if wanted := cmp.Or(r.Language, entry.Language); slices.Contains(a.Languages, wanted) {
-		a.Language = wanted
-	}
-
+	a := &Code{Languages: languagesOf(p, client != nil), Files: []CodeFile{}, Notes: []string{}, Warning: fatalFaults(p)}
+	a.Language = chooseLanguage(p, a.Languages, r.Language)
 	if a.Language == clientLanguage {
 		a.Files = append(a.Files, client...)
 		a.Notes = append(a.Notes, notes...)
 	}
-	if choice, found := recipe.ForLock(p, a.Language); found {
-		a.Recipe = &Recipe{File: choice.File.Name, For: choice.Name, Warning: choice.Warning}
-		at := len(a.Files)
-		if entry.Recipe == entry.Name || entry.Base != "" { // a product's own client serves its users best
-			at = 0
-		}
-		a.Files = slices.Insert(a.Files, at, codeFile(choice.File, specs.RecipeParams(choice.Name)["guard"]))
+
+	// A version check and a fenced client do not notice each other's writes, so a substitute stands alone.
+	choice, found := recipe.ForLock(p, a.Language)
+	if !found || len(a.Files) > 0 && isSubstitute(p, choice) {
+		return a, nil
 	}
+	a.Recipe = &Recipe{File: choice.File.Name, For: choice.Name, Warning: choice.Warning}
+	at := len(a.Files)
+	if isProduct(entry) { // a product's own client serves its users best
+		at = 0
+	}
+	a.Files = slices.Insert(a.Files, at, codeFile(choice.File, specs.RecipeParams(choice.Name)["guard"]))
 	return a, nil
+}
+
+func isProduct(entry *specs.Entry) bool { return entry.Recipe == entry.Name || entry.Base != "" }
+
+// isSubstitute reports whether a recipe is the version check only because the lock's own is in another language.
+func isSubstitute(p *plan.Plan, choice recipe.Choice) bool {
+	isRequested := p.Settings.Params["guard"] == specs.RecipeParams(specs.VersionCheck)["guard"]
+	return choice.Name == specs.VersionCheck && p.Target.Entry.Recipe != specs.VersionCheck && !isRequested
+}
+
+// languagesOf lists the languages in which there is a recipe or a generated client.
+func languagesOf(p *plan.Plan, hasClient bool) []Language {
+	languages := []Language{}
+	for _, name := range code.RecipeLanguages() {
+		choice, hasRecipe := recipe.ForLock(p, name)
+		if hasClient && name == clientLanguage {
+			languages = append(languages, Language{Name: name})
+		} else if hasRecipe {
+			languages = append(languages, Language{Name: name, IsGeneric: isSubstitute(p, choice)})
+		}
+	}
+	return languages
+}
+
+// chooseLanguage returns the wanted language if there is code in it, and otherwise one with the lock's own code.
+func chooseLanguage(p *plan.Plan, languages []Language, wanted string) string {
+	if slices.ContainsFunc(languages, func(l Language) bool { return l.Name == wanted }) {
+		return wanted
+	}
+
+	// A product opens on its recipe, and a protocol on the generated client.
+	entry := p.Target.Entry
+	if !isProduct(entry) && slices.Contains(languages, Language{Name: clientLanguage}) {
+		return clientLanguage
+	}
+	for _, name := range append([]string{cmp.Or(entry.Language, clientLanguage)}, code.RecipeLanguages()...) {
+		if choice, found := recipe.ForLock(p, name); found && !isSubstitute(p, choice) {
+			return name
+		}
+	}
+	return clientLanguage
 }
 
 // withDurations returns the check of a setup that uses the lock's durations, if it has any.

@@ -32,7 +32,7 @@ func TestCodeWarnsOfAFailover(t *testing.T) {
 
 func TestCodeSaysThatTheRecipeHasAnotherGuard(t *testing.T) {
 	for protocol, want := range map[string]bool{"zkqueue": false, "zkqueue-fencing": false, "zkqueue-in-store": true} {
-		warning := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}}).Recipe.Warning
+		warning := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}, Language: "java"}).Recipe.Warning
 		if strings.Contains(warning, "the recipe implements") != want {
 			t.Errorf("%s: %q", protocol, warning)
 		}
@@ -72,11 +72,39 @@ func TestCodeOffersOnlyLanguagesThatExist(t *testing.T) {
 			t.Errorf("%s has code in %v", protocol, languages)
 		}
 		for _, language := range languages {
-			for _, f := range askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}, Language: language}).Files {
-				if extension := path.Ext(f.Name); extension != extensions[language] && extension != ".sql" {
-					t.Errorf("%s in %s has %s", protocol, language, f.Name)
+			for _, f := range askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}, Language: language.Name}).Files {
+				if extension := path.Ext(f.Name); extension != extensions[language.Name] && extension != ".sql" {
+					t.Errorf("%s in %s has %s", protocol, language.Name, f.Name)
 				}
 			}
 		}
+	}
+}
+
+func TestCodeOpensOnTheLocksOwnAndMarksTheRest(t *testing.T) {
+	for protocol, want := range map[string]struct{ opens, generic string }{
+		"ttl":       {"go", "java javascript python"},
+		"zkqueue":   {"go", "javascript"},
+		"zookeeper": {"java", "javascript"},
+		"kazoo":     {"python", "javascript"},
+		"redis-py":  {"python", ""}, // the version check is its own recipe
+	} {
+		c := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}})
+		var generic []string
+		for _, language := range c.Languages {
+			if language.IsGeneric {
+				generic = append(generic, language.Name)
+			}
+		}
+		if c.Language != want.opens || strings.Join(generic, " ") != want.generic {
+			t.Errorf("%s opens on %s, and has only generic code in %v; want %+v", protocol, c.Language, generic, want)
+		}
+	}
+}
+
+func TestAFencedClientStandsBesideNoSubstitute(t *testing.T) {
+	c := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: "zookeeper"}, Language: "go", Fence: true})
+	if c.Recipe != nil || c.Files[0].Name != "lock.go" {
+		t.Errorf("the first file is %s, and the recipe %+v", c.Files[0].Name, c.Recipe)
 	}
 }

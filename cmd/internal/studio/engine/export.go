@@ -13,10 +13,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
-	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/out"
 )
 
@@ -56,9 +54,6 @@ func (e *Engine) export(ctx context.Context, r *ExportRequest) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if job := assumedJob(ctx, p, result); job != "" {
-		result.Command += " --" + request.JobTimeFlag + " " + job
-	}
 
 	switch {
 	case r.Run != nil:
@@ -70,7 +65,7 @@ func (e *Engine) export(ctx context.Context, r *ExportRequest) (*File, error) {
 		if x.run && schedule.report.Violation() != nil { // its title names the violation, so its durations must be the schedule's
 			result = schedule.report
 		}
-	case r.Example:
+	case r.Example || x.run && result.Result.Verdict == checker.Safe:
 		if result.Chosen, err = advice.Example(ctx, p, result); err != nil {
 			return nil, err
 		}
@@ -109,14 +104,6 @@ func chooseSchedule(result, schedule *report.Report) {
 	result.Caveats = append(result.Caveats, remark)
 }
 
-// assumedJob returns the job time that a SAFE rests on, or "". The command line would ask for it.
-func assumedJob(ctx context.Context, p *plan.Plan, r *report.Report) string {
-	if r.Result.Verdict != checker.Safe {
-		return ""
-	}
-	return verdict.Assumptions(ctx, p)[request.JobTimeFlag]
-}
-
 // suite writes a suite that holds the check and expects what it finds.
 func (e *Engine) suite(ctx context.Context, r *ExportRequest) (*File, error) {
 	req := &CheckRequest{Setup: r.Setup, Timing: r.Timing, Properties: r.Properties, Brief: true}
@@ -124,11 +111,7 @@ func (e *Engine) suite(ctx context.Context, r *ExportRequest) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	settings := map[string]string{}
-	maps.Copy(settings, req.Setup.Params)
-	if job := assumedJob(ctx, p, report); job != "" {
-		settings[request.JobTimeFlag] = job
-	}
+	settings := r.Setup.Params
 
 	name := strings.TrimSuffix(p.Target.Name, ".murphi")
 	var b strings.Builder
@@ -161,8 +144,8 @@ func (e *Engine) suite(ctx context.Context, r *ExportRequest) (*File, error) {
 			b.WriteString("      - " + strconv.Quote(property) + "\n")
 		}
 	}
-	if r.Timing == "bounded" {
-		b.WriteString("    timing: bounded\n")
+	if r.Timing == "bounded" || r.Timing == "any" && p.Target.TimedByDefault() {
+		b.WriteString("    timing: " + r.Timing + "\n")
 	}
 	fmt.Fprintf(&b, "    expect: %s\n", report.Result.Verdict)
 	return &File{Name: name + ".yaml", Type: "application/yaml", Text: b.String()}, nil

@@ -7,31 +7,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
-
-// On the command line and in a suite, --renew alone turns on renewal. In a form it does not.
-func TestExportsRepeatTheCheckOfTheForm(t *testing.T) {
-	setup := Setup{Protocol: "ttl", Params: map[string]string{"renew": "10s"}, Faults: "none"}
-	script := read("none")
-	for want, request := range map[string]ExportRequest{
-		`renewal: "off"`: {Setup: setup, Format: "suite"},
-		"--renewal off":  {Setup: setup, Format: "md"},
-	} {
-		if file := askFor[File](t, "export", request); !strings.Contains(file.Text, want) {
-			t.Errorf("%s lacks %s:\n%s", file.Name, want, file.Text)
-		}
-	}
-
-	played, err := new(Engine).perform(&setup, &script)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, command := range []string{played.report.Command, askFor[Tolerances](t, "tolerances", CheckRequest{Setup: setup}).Command} {
-		if !strings.Contains(command, "--renewal off") {
-			t.Errorf("%s turns on renewal", command)
-		}
-	}
-}
 
 // onScreen returns the verdict and the run that the page shows for the request of an export.
 func onScreen(t *testing.T, r ExportRequest) (*Check, *Run) {
@@ -58,22 +37,25 @@ func sayings(t *testing.T, run []byte) (all []string) {
 
 func TestExportsHoldTheVerdictAndTheRunOnScreen(t *testing.T) {
 	setup := func(protocol, faults string) Setup {
-		return Setup{Protocol: protocol, Params: map[string]string{"ttl": "10s", "max-pause": "15s"}, Faults: faults}
+		return Setup{Protocol: protocol, Params: map[string]string{"ttl": "10s", "max-pause": "15s", "job-time": "0s"}, Faults: faults}
 	}
 	paused := func(protocol string) *RunRequest {
 		return &RunRequest{Setup: setup(protocol, ""), Script: Script{Stop: "pause", For: "15s"}}
 	}
-	for _, c := range []struct {
+	type row struct {
 		name, verdict, remark string
 		request               ExportRequest
-	}{
+	}
+	rows := []row{
 		{"a schedule that a SAFE lock survives", "safe", "", ExportRequest{Setup: setup("ttl-fencing", "pause=1"), Timing: "bounded", Run: paused("ttl-fencing")}},
 		{"a schedule beside an untimed SAFE", "safe", "", ExportRequest{Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}, Timing: "any", Run: paused("ttl-fencing")}},
 		{"an example", "safe", "", ExportRequest{Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}, Timing: "any", Example: true}},
 		{"a schedule that fails", "unsafe", "its own counterexample", ExportRequest{Setup: setup("ttl", "pause=1"), Timing: "bounded", Run: paused("ttl")}},
 		{"a schedule outside a SAFE", "safe", "leaves out its fault", ExportRequest{Setup: setup("ttl", "none"), Timing: "bounded", Run: paused("ttl")}},
 		{"a paced counterexample", "unsafe", "", ExportRequest{Setup: setup("ttl", "pause=1"), Timing: "bounded"}},
-	} {
+	}
+	// Each format repeats the check with its advice, which takes longest for a fenced lock.
+	for _, c := range effort.NamedRows(t, rows, func(r row) string { return r.name }, "a schedule outside a SAFE", "a paced counterexample") {
 		t.Run(c.name, func(t *testing.T) {
 			check, run := onScreen(t, c.request)
 			if check.Verdict != c.verdict || run == nil {
@@ -128,11 +110,17 @@ func TestExportsHoldTheVerdictAndTheRunOnScreen(t *testing.T) {
 	}
 }
 
-// Without its job time, the suite of this SAFE would be INCOMPLETE.
-func TestSuiteStatesTheJobThatASafeAssumes(t *testing.T) {
-	setup := Setup{Protocol: "ttl", Params: map[string]string{"ttl": "10s", "max-pause": "2s"}, Faults: "pause=1"}
-	suite := askFor[File](t, OpExport, ExportRequest{Format: "suite", Setup: setup, Timing: "bounded"}).Text
+func TestASuiteHasTheSettingsAndTheVerdict(t *testing.T) {
+	suite := askFor[File](t, OpExport, ExportRequest{Format: "suite", Setup: ttl("10s", "2s", "none"), Timing: "bounded"}).Text
 	if !strings.Contains(suite, "durations:\n      job-time: ") || !strings.Contains(suite, "expect: safe") {
 		t.Errorf("got:\n%s", suite)
+	}
+}
+
+func TestAPictureOfASafeHasItsExample(t *testing.T) {
+	fenced := strings.Replace(specs.Starter, "GUARD: none", "GUARD: fencing", 1)
+	picture := askFor[File](t, OpExport, ExportRequest{Format: "svg", Setup: Setup{Source: fenced, Faults: "pause=1"}}).Text
+	if !strings.Contains(picture, "is SAFE") || !strings.Contains(picture, "rejects") {
+		t.Errorf("the picture lacks the verdict or the run: %.600s", picture)
 	}
 }

@@ -100,7 +100,7 @@ func TestRefusals(t *testing.T) {
 		{OpMap, `{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"9s","to":"1s","values":5},"y":{"flag":"max-pause","from":"0s","to":"9s","values":5}}`, "x", "9s"},
 		{OpMap, `{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"1s","to":"9s","values":5},"y":{"flag":"ttl","from":"1s","to":"9s","values":5}}`, "", "two durations"},
 		{OpExport, `{"setup":{"protocol":"ttl"},"format":"exe"}`, "format", "exe"},
-		{OpExport, `{"setup":{"protocol":"ttl-fencing"},"format":"svg"}`, "", "no counterexample"},
+		{OpExport, `{"setup":{"protocol":"ttl","params":{"clients":"1"}},"format":"svg"}`, "", "no counterexample"},
 		{OpCode, `{"setup":{"protocol":"ttl","params":{"ttl":"x"}}}`, "setup.params.ttl", "ttl"},
 	} {
 		answer, ok := (&Engine{}).Handle(context.Background(), x.op, []byte(x.body), nil)

@@ -25,9 +25,14 @@ func (e *Engine) inspect(r *CheckRequest) (*Inspection, error) {
 	}
 	result := &Inspection{Diagnostics: locate(p.Warnings, r.Setup.Source), Inactive: []string{}}
 	if p.Target.Entry == nil {
-		result.Protocol = new(protocolOf(p.Target.Peek(), &specs.Entry{Name: sourceName}))
-	} else {
-		result.Inactive = append(result.Inactive, slices.Concat(p.UnusedFlags(), p.Target.Entry.Omit)...)
+		result.Protocol = new(protocolOf(p.Target.Peek(), &specs.Entry{}))
+		return result, nil
+	}
+
+	result.Inactive = append(result.Inactive, slices.Concat(p.UnusedFlags(), p.Target.Entry.Omit)...)
+	result.Implied = map[string]string{}
+	for _, feature := range p.ImpliedFeatures() {
+		result.Implied[feature.Flag] = feature.Value
 	}
 	return result, nil
 }

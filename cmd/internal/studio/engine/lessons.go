@@ -119,7 +119,7 @@ func timeID(token, generators, taken string) Setup {
 
 // ttl is a lease with one pause.
 func ttl(lease, pause, guard string) Setup {
-	return Setup{Protocol: "ttl", Params: map[string]string{"ttl": lease, "max-pause": pause, "guard": guard}, Faults: "pause=1"}
+	return Setup{Protocol: "ttl", Params: map[string]string{"ttl": lease, "max-pause": pause, "job-time": "0s", "guard": guard}, Faults: "pause=1"}
 }
 
 // zkqueue has three clients, the fewest that make a herd.

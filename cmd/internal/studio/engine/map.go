@@ -51,7 +51,6 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 		}
 		return nil, refuse(field, "%s", strings.TrimPrefix(err.Error(), "--"))
 	}
-	bare.Params = withFeaturesOff(bare.Params, p)
 	req := CheckRequest{Setup: bare, Properties: r.Properties}
 	return mapOf(m, "lockcheck map "+req.arguments()+" --x "+axes[0]+" --y "+axes[1]), nil
 }

@@ -31,6 +31,14 @@ func TestDiagnosticsPointAtTheText(t *testing.T) {
 	}
 }
 
+func TestAMisspeltNameOfTheObserverIsOneErrorAtItsLine(t *testing.T) {
+	text := strings.Replace(specs.Starter, "client: scalarset", "clinet: scalarset", 1)
+	found := inspectSource(t, text).Diagnostics
+	if len(found) != 1 || !strings.HasPrefix(text[found[0].From:], "clinet") || !strings.Contains(found[0].Message, "needs the type client") {
+		t.Errorf("got %+v", found)
+	}
+}
+
 func TestErrorsComeBeforeWarnings(t *testing.T) {
 	text := strings.Replace(specs.Starter, "GUARD: none", "GUARD: fencng", 1)
 	text = strings.Replace(text, "--! param clients", "--! role clinets param clients", 1)

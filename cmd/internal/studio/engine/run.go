@@ -86,10 +86,12 @@ func told(report *report.Report, v *view, violations []Violation, story string) 
 	if story == "" {
 		story = shown.Story
 	}
+	moments := v.moments(violations)
 	return &Run{
 		Command: "lockcheck check " + report.Command, Story: story, View: shown.View, SVG: shown.SVG, Bars: shown.Bars,
 		Alt:     strings.TrimSpace(story + " " + v.summary(violations)),
-		Moments: v.moments(violations), Writes: v.writes, Violations: violations, Ends: v.ends,
+		Moments: moments, Writes: v.writes, Violations: violations, Ends: v.ends,
+		Reason: v.shortPause(shown.Bars, moments),
 	}, nil
 }
 

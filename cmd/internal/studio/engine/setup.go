@@ -58,8 +58,8 @@ func (r *CheckRequest) validate(maxStates int64) error {
 	return nil
 }
 
-// plan applies a request and the engine's limits to the request's target. It adds to the request each
-// feature that stays off although a setting describes it, because a command or a suite would turn it on.
+// plan applies a request and the engine's limits to the request's target. It adds nothing else, so
+// that the verdict is that of `lockcheck check` with the same flags.
 func (e *Engine) plan(r *CheckRequest) (*plan.Plan, error) {
 	t, err := r.Setup.target()
 	if err != nil {
@@ -69,33 +69,18 @@ func (e *Engine) plan(r *CheckRequest) (*plan.Plan, error) {
 	if err := r.validate(maxStates); err != nil {
 		return nil, err
 	}
-	req := r.request()
-	req.Untimed = r.Timing == "any"
-	p, err := verdict.Plan(t, req)
+	p, err := verdict.Plan(t, r.request())
 	if err == nil {
 		err = p.RequireExactClients("the studio")
 	}
 	if err != nil {
 		return nil, &refusal{r.fieldOf(err), err}
 	}
-	r.Setup.Params = withFeaturesOff(r.Setup.Params, p)
 	p.Request.Limits = request.Limits{MaxStates: cmp.Or(r.MaxStates, maxStates), Timeout: e.Timeout, Memory: e.Memory, InMemory: true, Quick: r.Brief}
 	if t.Entry == nil {
 		p.Request.MaxDepth = new(maxDepth)
 	}
-	p.Request.Trusts = request.TrustJobTime // its field may be empty, and each result then states the job that it assumes
 	return p, nil
-}
-
-// withFeaturesOff returns a copy of a form's parameters with the choices that its plan has added.
-func withFeaturesOff(params map[string]string, p *plan.Plan) map[string]string {
-	params = maps.Clone(params)
-	for _, param := range murphi.Params(p.Target.Peek()) {
-		if params != nil && p.Request.Params[param.Flag] == param.Default {
-			params[param.Flag] = param.Default
-		}
-	}
-	return params
 }
 
 // fieldOf returns the path of the field that an error of [verdict.Plan] is about.
@@ -112,7 +97,10 @@ func (r *CheckRequest) fieldOf(err error) string {
 }
 
 func (r *CheckRequest) request() request.Request {
-	return request.Request{Params: r.Setup.Params, Literal: true, Faults: r.Setup.Faults, Properties: r.Properties, Timed: r.Timing == "bounded"}
+	return request.Request{
+		Params: r.Setup.Params, Faults: r.Setup.Faults, Properties: r.Properties,
+		Timed: r.Timing == "bounded", Untimed: r.Timing == "any",
+	}
 }
 
 // arguments returns the arguments of `lockcheck check` for the same request.

@@ -5,7 +5,10 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
+
+	"lockcheck/out"
 )
 
 // story describes a scripted run in a few sentences.
@@ -100,6 +103,36 @@ func (v *view) ending(a string) string {
 	return "No write of " + a + " reaches storage."
 }
 
+// shortPause explains why a client loses its lease to a pause that is shorter than the lease, or returns "".
+func (v *view) shortPause(bars []out.Bar, moments []Moment) string {
+	for _, pause := range bars {
+		if pause.Track != "pause" || pause.From < 1 {
+			continue
+		}
+		for _, lease := range moments[pause.From].Leases {
+			whole, left := time.Duration(lease.Whole).Seconds(), time.Duration(lease.Left).Seconds()
+			isShorter := pause.End-pause.Start < whole
+			if !v.concerns(pause.From, lease.Client) || !isShorter || left >= whole || !v.losesLock(lease.Client, pause.From) {
+				continue
+			}
+
+			when := "late in the job"
+			if slices.ContainsFunc(bars, func(b out.Bar) bool { return b.Lane == pause.Lane && b.Kind == "renewal" }) {
+				when = "just before a renewal"
+			}
+			return fmt.Sprintf("%s's pause is shorter than the lease of %s, but it begins %s, with only %s left.",
+				lease.Client, secondsText(whole), when, secondsText(max(0, left)))
+		}
+	}
+	return ""
+}
+
+// losesLock reports whether a client that holds the lock after a step later believes so wrongly.
+func (v *view) losesLock(client string, step int) bool {
+	isMistaken := func(s state) bool { return s.believes(client) && !s.holds(client) }
+	return v.states[step].holds(client) && slices.ContainsFunc(v.states[step:], isMistaken)
+}
+
 // spaced turns "15s" into "15 s".
 func spaced(duration string) string {
 	number := strings.TrimRightFunc(duration, unicode.IsLetter)
@@ -115,9 +148,12 @@ func (v *view) seconds(i int) float64 {
 	return ns / 1e9
 }
 
-// timeText rounds the time of a step as the page does: "13.3 s".
-func (v *view) timeText(i int) string {
-	n, unit := v.seconds(i), "s"
+// timeText is the time of a step.
+func (v *view) timeText(i int) string { return secondsText(v.seconds(i)) }
+
+// secondsText rounds a time as the page does: "13.3 s".
+func secondsText(n float64) string {
+	unit := "s"
 	if 0 < n && n < 1 {
 		n, unit = n*1e3, "ms"
 	}

@@ -23,7 +23,7 @@ func (e *Engine) tolerances(ctx context.Context, r *CheckRequest) (*Tolerances, 
 	if err != nil {
 		return nil, err
 	}
-	found := &Tolerances{Command: "lockcheck threshold " + request.Request{Params: withFeaturesOff(setup.Params, p)}.Command(cmp.Or(setup.Protocol, sourceName))}
+	found := &Tolerances{Command: "lockcheck threshold " + request.Request{Params: setup.Params}.Command(cmp.Or(setup.Protocol, sourceName))}
 	for _, f := range out.MainTolerances(t) {
 		found.Figures = append(found.Figures, Figure{f.Label, f.Texts})
 	}

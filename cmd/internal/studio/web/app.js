@@ -13,6 +13,7 @@ import { PlaygroundTab } from './playground.js';
 import { QueueTab } from './queue.js';
 import { RaceTab } from './race.js';
 import { RedlockTab } from './redlock.js';
+import { PendingChanges } from './results.js';
 import { Share, ShareContext } from './share.js';
 import { initial, ofLock } from './state.js';
 import { session } from './storage.js';
@@ -27,12 +28,14 @@ const ownerOf = (tab) => (tab === 'lessons' ? 'race' : tab);
 function useLink(catalog) {
   const [{ state, ignored }, set] = useState(() => stateOf(location.hash, catalog));
   const timer = useRef(0);
-  const remember = () => session.set(ownerOf(state.tab), fragmentOf(state));
+  const remember = () => state.isBorrowed || session.set(ownerOf(state.tab), fragmentOf(state));
   /** @type {TabProps['onState']} */
   const onState = (next, push) => {
     if (timer.current && push) history.replaceState(null, '', fragmentOf(state));
     clearTimeout(timer.current);
-    set({ state: next, ignored: [] });
+    set({ state: next, ignored: push ? [] : ignored });
+    const picksLock = next.tab === state.tab && next.protocol !== state.protocol;
+    if (picksLock) session.set('code', ''); // the Code tab follows the lock that was picked last
     const write = () => {
       timer.current = 0;
       if (fragmentOf(next) !== location.hash) history[push ? 'pushState' : 'replaceState'](null, '', fragmentOf(next));
@@ -49,10 +52,14 @@ function useLink(catalog) {
     remember();
     const saved = session.get(ownerOf(tab));
     const last = saved ? stateOf(saved, catalog).state : initial(catalog, tab);
-    const takesLock = tab === 'code' && state.tab !== 'code' && state.protocol !== '';
+    const takesLock = tab === 'code' && !saved && state.protocol !== '';
     onState({ ...(takesLock ? ofLock(state) : last), tab, lesson }, true);
   };
-  return { state, ignored, onState, openTab };
+  const dismiss = () => {
+    onState(state);
+    set({ state, ignored: [] });
+  };
+  return { state, ignored, onState, openTab, dismiss };
 }
 
 /** @param {{ignored: string[], onDismiss: () => void}} props */
@@ -72,7 +79,7 @@ export function Broken({ error, again }) {
 export function App({ places, catalog, first }) {
   const [backend, setBackend] = useState(first);
   const [switchError, setSwitchError] = useState(undefined);
-  const { state, ignored, onState, openTab } = useLink(catalog);
+  const { state, ignored, onState, openTab, dismiss } = useLink(catalog);
   const [error, resetError] = useErrorBoundary();
   const shown = useRef({});
   const switchTo = (/** @type {string} */ name) => open(name, places).then((/** @type {Backend} */ next) => {
@@ -90,8 +97,8 @@ export function App({ places, catalog, first }) {
       <div class="buttons"><${Shortcuts} /><${Share} ...${props} /></div>
     </header>
     <main>
-      ${ignored.length > 0 && html`<${Ignored} ignored=${ignored} onDismiss=${() => onState(state)} />`}
-      <${panels[state.tab]} ...${props} />
+      ${ignored.length > 0 && html`<${Ignored} ignored=${ignored} onDismiss=${dismiss} />`}
+      <${PendingChanges}><${panels[state.tab]} ...${props} /><//>
     </main>
     <footer>
       <p id="place">${catalog.tool}. ${backend.name === 'browser' ? 'Checks run in this page: nothing leaves your browser.' : 'Checks run in the lockcheck process that serves this page.'}</p>

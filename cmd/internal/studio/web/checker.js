@@ -5,24 +5,30 @@
 import { html } from './vendor/preact.js';
 import { fresh, useQuery } from './hooks.js';
 import { Command, Disclosure, QueryStatus, capital, formatCount, sentence } from './parts.js';
-import { enabledFaults, faultName, without } from './state.js';
-import { Advice } from './verdict.js';
+import { enabledFaults, faultName, withoutTiming } from './state.js';
+import { Advice, focusVerdict } from './verdict.js';
 
 /** @typedef {{backend: Backend, check: import('./verdict.js').CheckState, request: CheckRequest, protocol: Protocol}} CheckProps */
 
 /** @param {{flags: string, text: string, action: string, onClick: () => void}} props */
 function Change({ flags, text, action, onClick }) {
+  const click = () => {
+    focusVerdict();
+    onClick();
+  };
   return html`<li><span><code>${flags}</code><br />${sentence(text)}</span>
-    <button class="small" data-flags=${flags} onClick=${onClick}>${action}<span class="sr">: ${flags}</span></button></li>`;
+    <button class="small" data-flags=${flags} onClick=${click}>${action}<span class="sr">: ${flags}</span></button></li>`;
 }
 
 /** @param {CheckProps & {onRepair: (remedy: Remedy) => void}} props */
 function Repairs(props) {
   const { details } = props.check;
   const remedies = fresh(details)?.remedies;
+  // The playground cannot edit a parameter that a library part declares, so such a repair is only a setting.
+  const actionOf = (/** @type {Remedy} */ r) => (props.request.setup.source && !r.edits ? 'Try as a setting' : 'Apply');
   const list = (/** @type {boolean} */ helps) => html`<ul class="changes">${remedies?.filter((r) => r.helps === helps)
     .sort((p, q) => Number(Boolean(p.faults)) - Number(Boolean(q.faults))).map((r) => html`<${Change} flags=${r.flags}
-      text=${r.says.replace(r.flags, '').replace(/^[:\s]+/, r.faults ? 'Only if no fault ever occurs ' : '')} action="Apply" onClick=${() => props.onRepair(r)} />`)}</ul>`;
+      text=${r.says.replace(r.flags, '').replace(/^[:\s]+/, r.faults ? 'Only if no fault ever occurs ' : '')} action=${actionOf(r)} onClick=${() => props.onRepair(r)} />`)}</ul>`;
   return html`<div id="repairs"><h2>What repairs it</h2>
     <${QueryStatus} query=${details} what="Trying repairs" />${list(true)}
     ${remedies?.every((r) => !r.helps) && html`<p class="soft">No single repair was found.</p>`}
@@ -33,7 +39,7 @@ function Repairs(props) {
 
 /** @param {CheckProps} props */
 function FaultSets({ backend, request: { setup }, protocol }) {
-  const query = useQuery(backend, 'faults', { setup: { ...setup, params: without(setup.params, protocol.durations.map((d) => d.flag)), faults: '' } });
+  const query = useQuery(backend, 'faults', { setup: { ...setup, params: withoutTiming(setup.params, protocol), faults: '' } });
   const sets = (query.result?.fault_sets?.minimal ?? []).map((set) => Object.entries(set.faults).map(([kind, n]) => faultName(protocol, kind) + (n === 1 ? '' : ` (${n ?? 'several'} times)`)).join(' and ') || 'no fault at all');
   return html`<${QueryStatus} query=${query} what="Searching" />
     ${fresh(query) && html`<p>${sets.length > 0 ? `With any timing, each of these is enough: ${sets.join('; ')}.` : 'None was found.'}</p>`}`;

@@ -1,13 +1,13 @@
 // The Code tab: a lock's client and its recipe, in a language that they exist in.
 
-import { html, useState } from './vendor/preact.js';
+import { html } from './vendor/preact.js';
 import { Extras } from './extras.js';
 import { inPageWords, languageNames } from './labels.js';
 import { LessonLink } from './lessons.js';
-import { Busy, Choice, CopyButton, Disclosure, ErrorNote, download } from './parts.js';
+import { Busy, Choice, CopyButton, Disclosure, ErrorNote, OutOfDate, download } from './parts.js';
+import { useResult } from './results.js';
 import { ProtocolPicker } from './settings.js';
 import { hasToken, ofLock, protocolOf, valueOf } from './state.js';
-import { useLockQuery } from './verdict.js';
 
 /** @param {{recipe: Recipe, isShown: boolean, onShow: () => void}} props */
 function AboutRecipe({ recipe, isShown, onShow }) {
@@ -20,49 +20,52 @@ function AboutRecipe({ recipe, isShown, onShow }) {
     ${recipe.warning && html` <span class="caveat">Note that ${recipe.warning}.</span>`}</p>`;
 }
 
+/** @param {Language} language */
+const optionOf = ({ name, isGeneric }) => [name, isGeneric ? `${languageNames[name]} (generic)` : languageNames[name]];
+
 /** @param {TabProps} props */
 export function CodeTab({ backend, state: linked, catalog, onState, openTab }) {
-  // The Race tab opens without fencing to show the bug, which is not the code to copy.
-  const [fence, setFence] = useState(true);
-  const [name, setName] = useState('');
-  const state = { ...ofLock(linked), language: linked.language };
+  const state = { ...ofLock(linked), language: linked.language, file: linked.file, fence: linked.fence, isBorrowed: false };
+  const choose = (/** @type {Partial<State>} */ choice, push = true) => onState({ ...state, ...choice }, push);
   const protocol = protocolOf(catalog, state.protocol);
+  // The Race tab opens without fencing to show the bug, which is not the code to copy.
   const canFence = valueOf(state, protocol, 'guard') === 'none' && hasToken(protocol);
   const setup = { protocol: state.protocol, params: state.params, faults: '' };
-  const asked = useLockQuery(backend, 'code', { setup, language: state.language, fence: canFence && fence });
+  const asked = useResult(backend, 'code', { setup, language: state.language, fence: canFence && state.fence });
   const { languages = [], language, files = [], notes = [], recipe, warning } = (!asked.error && asked.result) || {};
-  const file = files.find((f) => f.name === name) ?? files[0];
+  const file = files.find((f) => f.name === state.file) ?? files[0];
   const showsRecipe = recipe !== undefined && file.name === recipe.file;
   const showsClient = file !== undefined && !showsRecipe;
 
-  const pick = (/** @type {string} */ lock) => {
-    setName('');
-    onState({ ...state, protocol: lock, params: {} }, true);
-  };
   const controls = { ...state, params: state.params.guard === 'none' ? { guard: 'none' } : {} };
   // Without a guard, the notes are a warning and stay open.
-  const guarded = canFence ? fence : valueOf(state, protocol, 'guard') !== 'none';
+  const guarded = canFence ? state.fence : valueOf(state, protocol, 'guard') !== 'none';
   const noteList = html`<ul class="notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`;
   return html`<div class="toolbar">
-      <${ProtocolPicker} protocols=${catalog.protocols} value=${protocol.name} onPick=${pick} />
-      ${languages.length > 0 && html`<div class="wide"><${Choice} legend="Language" name="language" value=${language} options=${languages.map((l) => [l, languageNames[l]])}
-        onPick=${(/** @type {string} */ picked) => onState({ ...state, language: picked }, true)} /></div>`}
-      ${canFence && showsClient && html`<${Choice} legend="Client" name="fence" value=${fence} onPick=${setFence} options=${[[true, 'With fencing'], [false, 'Without']]} />`}
+      <${ProtocolPicker} protocols=${catalog.protocols} value=${protocol.name}
+        onPick=${(/** @type {string} */ lock) => choose({ protocol: lock, params: {}, language: '', file: '' })} />
+      ${languages.length > 0 && html`<div class="languages"><${Choice} legend="Language" name="language" options=${languages.map(optionOf)}
+        value=${asked.stale ? state.language || language : language} onPick=${(/** @type {string} */ picked) => choose({ language: picked, file: '' })} />
+        ${languages.some((l) => l.isGeneric) && html`<p class="hint">Generic: no code for ${protocol.name}, only a version check that suits any lock.</p>`}</div>`}
+      ${canFence && showsClient && html`<${Choice} legend="Client" name="fence" value=${state.fence} options=${[[true, 'With fencing'], [false, 'Without']]}
+        onPick=${(/** @type {boolean} */ fence) => choose({ fence })} />`}
       <${Extras} ...${{ state, catalog, onState, controls }} />
     </div>
     <${ErrorNote} error=${inPageWords(asked.error, protocol)} />
     ${asked.busy && !file && html`<${Busy} what="Generating" />`}
-    ${asked.result && !asked.error && html`<h2 id="code-heading">${file?.heading ?? `There is no code for ${protocol.name}`}</h2>`}
-    ${recipe && html`<${AboutRecipe} recipe=${recipe} isShown=${showsRecipe} onShow=${() => setName(recipe.file)} />`}
-    ${warning && html`<p class="lead caveat" id="code-warning">${warning}</p>`}
-    <p class="lead"><${LessonLink} id="fencing" ...${{ catalog, openTab }} /></p>
-    ${showsClient && guarded ? notes.length > 0 && html`<${Disclosure} id="limits" title="Conditions of this client">${noteList}<//>` : !showsRecipe && noteList}
-    ${file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${setName} />
-      <div role="tabpanel" id="file-panel" aria-label=${file.name}>
-        <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />
-          <button type="button" onClick=${() => download(file)}>Download</button></div>
-        <pre class="code" tabindex="0" role="region" aria-label=${'Text of ' + file.name}><code>${file.text}</code></pre>
-      </div>`}`;
+    <div id="code" class=${asked.stale ? 'stale' : ''}>
+      ${asked.result && !asked.error && html`<h2 id="code-heading">${file?.heading ?? `There is no code for ${protocol.name}`} ${asked.stale && html`<${OutOfDate} />`}</h2>`}
+      ${recipe && html`<${AboutRecipe} recipe=${recipe} isShown=${showsRecipe} onShow=${() => choose({ file: recipe.file })} />`}
+      ${warning && html`<p class="lead caveat" id="code-warning">${warning}</p>`}
+      <p class="lead"><${LessonLink} id="fencing" ...${{ catalog, openTab }} /></p>
+      ${showsClient && guarded ? notes.length > 0 && html`<${Disclosure} id="limits" title="Conditions of this client">${noteList}<//>` : !showsRecipe && noteList}
+      ${file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${(/** @type {string} */ name) => choose({ file: name }, false)} />
+        <div role="tabpanel" id="file-panel" aria-label=${file.name}>
+          <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />
+            <button type="button" onClick=${() => download(file)}>Download</button></div>
+          <pre class="code" tabindex="0" role="region" aria-label=${'Text of ' + file.name}><code>${file.text}</code></pre>
+        </div>`}
+    </div>`;
 }
 
 // Tabs is a list of tabs in which the arrow keys move.

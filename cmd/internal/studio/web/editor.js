@@ -87,6 +87,8 @@ export function createEditor(host, { onEdit, onCheck }) {
       view.destroy();
       view = open(text);
     },
+    /** Edits the text as the user would, so that Undo takes it back. @param {Edit[]} changes */
+    apply: (changes) => view.dispatch({ changes, selection: { anchor: changes[0].from }, scrollIntoView: true }),
     /** @param {Diagnostic[]} diagnostics */
     mark: (diagnostics) => view.dispatch(cm.setDiagnostics(view.state, diagnostics.map((d) => ({ ...d, from: clamp(d.from), to: clamp(d.to) })))),
     /** @param {number} offset */

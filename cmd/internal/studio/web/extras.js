@@ -73,9 +73,13 @@ export function Extras({ state, catalog, onState, controls }) {
   const protocol = protocolOf(catalog, state.protocol);
   const shown = flagsIn(controls, protocol);
   const extras = flagsIn(state, protocol).filter((flag) => !shown.includes(flag));
+  // `check` is stricter about faults that are named, so the lock's own must not look like that.
+  const show = (/** @type {string} */ flag) => (flag.startsWith('--faults ') && state.faults === ''
+    ? html`<code>--faults default</code> (${flag.replace('--faults ', '').replaceAll(',', ', ')}) `
+    : html`<code>${flag}</code> `);
   return (state.note || extras.length > 0) && html`<div class="extras">
     ${state.note && html`<p id="changed" role="status"><b>Also changed.</b> ${state.note.text}</p>`}
-    ${extras.length > 0 && html`<p id="extras"><b>Also set:</b> ${extras.map((flag) => html`<code>${flag}</code> `)}
+    ${extras.length > 0 && html`<p id="extras"><b>Also set:</b> ${extras.map(show)}
       <button class="link" onClick=${() => onState({ ...controls, note: null, step: null }, true)}>Clear</button></p>`}
   </div>`;
 }

@@ -1,14 +1,12 @@
 // @ts-check
 // Form fields for the parameters, durations and faults of a protocol.
 
-import { createContext, html, useContext, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { html, useLayoutEffect, useRef, useState } from './vendor/preact.js';
 import { labelOf } from './labels.js';
 import { Choice, onValue, sentence } from './parts.js';
-import { enabledFaults, jobTime, paramOf, problemOf, valueOf } from './state.js';
+import { usePendingChange } from './results.js';
+import { enabledFaults, isOffered, jobTime, jobTimeOf, paramOf, problemOf, valueOf, work } from './state.js';
 import { durationOf, secondsOf, spaced, withUnit } from './time.js';
-
-/** Counts the fields that show an error, so that a tab marks its results stale and does not repeat it. */
-export const InvalidFields = createContext((/** @type {(count: number) => number} */ _update) => {});
 
 /** The engine's error about one of the flags. @param {(EngineError | undefined)[]} errors @param {string[]} flags */
 export const errorAt = (errors, ...flags) => errors.find((e) => flags.some((flag) => e?.field?.endsWith('.' + flag)));
@@ -26,12 +24,7 @@ function TextBox({ id, param, label, placeholder, value, onChange, error }) {
   const problemIn = (/** @type {string} */ typed) => (placeholder && parse(typed) === '' ? '' : problemOf(param, parse(typed)));
   const problem = text === value ? '' : problemIn(text);
   const note = problem ? `Enter ${problem}.` : error?.message;
-  const count = useContext(InvalidFields);
-  useLayoutEffect(() => {
-    if (!note) return undefined;
-    count((n) => n + 1);
-    return () => count((n) => n - 1);
-  }, [Boolean(note)]);
+  usePendingChange(Boolean(note));
   const type = (/** @type {string} */ typed) => {
     setText(typed);
     if (!problemIn(typed)) onChange(parse(typed));
@@ -44,23 +37,29 @@ function TextBox({ id, param, label, placeholder, value, onChange, error }) {
 /** A slider with the exact value beside it. It reaches at least `reach` seconds. @param {FieldProps & {label: string, reach?: number}} props */
 export function Duration({ id, label, reach = 0, ...field }) {
   const seconds = secondsOf(field.value) || 0;
-  // The scale never shrinks: that would move the thumb under the pointer.
-  const max = useRef(30);
-  max.current = Math.max(max.current, 30 * Math.ceil(Math.max(seconds, reach || 0) / 30));
+  // The scale does not shrink for a value that the slider has set: that would move the thumb under the pointer.
+  const scale = useRef({ max: 0, dragged: '' }).current;
+  if (field.value !== scale.dragged) scale.dragged = '';
+  const needed = 30 * Math.ceil(Math.max(1, seconds, reach || 0) / 30);
+  scale.max = scale.dragged ? Math.max(scale.max, needed) : needed;
+  const drag = (/** @type {string} */ position) => {
+    scale.dragged = durationOf(Number(position));
+    field.onChange(scale.dragged);
+  };
   return html`<div class="field"><label for=${id}>${label}</label>
     <${TextBox} id="${id}-text" label="${label}, exact value" param=${{ kind: 'time' }} ...${field} />
-    <input id=${id} type="range" min="0" max=${max.current} step="0.5" value=${seconds} aria-valuetext=${spaced(field.value)}
-      onInput=${onValue((v) => field.onChange(durationOf(Number(v))))} />
+    <input id=${id} type="range" min="0" max=${scale.max} step="0.5" value=${seconds} aria-valuetext=${spaced(field.value)} onInput=${onValue(drag)} />
   </div>`;
 }
 
 /**
- * The length of the user's job. While it is empty, the verdict says which one it assumes.
+ * The length of the user's job. It may be empty only where that assumes no length.
  * @param {{state: State, protocol: Protocol, errors: (EngineError | undefined)[], onChange: (value: string) => void}} props
  */
 export function JobTime({ state, protocol, errors, onChange }) {
-  return paramOf(protocol, jobTime) && html`<div class="field"><label for="job-text">Job time</label>
-    <${TextBox} key=${protocol.name} id="job-text" param=${{ kind: 'time' }} placeholder="default" value=${state.params[jobTime] ?? ''}
+  const meaningOfEmpty = !paramOf(protocol, work) ? 'any' : state.params[work] && 'by Work';
+  return isOffered(state, jobTime) && html`<div class="field"><label for="job-text">Job time</label>
+    <${TextBox} key=${protocol.name} id="job-text" param=${{ kind: 'time' }} placeholder=${meaningOfEmpty} value=${jobTimeOf(state, protocol)}
       error=${errorAt(errors, jobTime)} onChange=${onChange} />
     <p class="hint">From acquiring to the last write.</p>
   </div>`;
@@ -94,7 +93,7 @@ export function Faults({ state, protocol, onState }) {
 
 /** @param {TabProps & {protocol: Protocol}} props */
 export function Timing({ state, protocol, onState }) {
-  return (protocol.durations.length > 0 || state.timing === 'bounded') && html`<${Choice} legend="Check with" name="timing" value=${state.timing}
+  return (protocol.durations.length > 0 || state.timing === 'bounded') && html`<${Choice} legend="Check with" name="timing" value=${state.timing || protocol.timing}
     options=${[['bounded', 'These durations'], ['any', 'Any timing']]} onPick=${(/** @type {string} */ timing) => onState({ ...state, timing, note: null, step: null }, true)} />`;
 }
 

@@ -11,7 +11,7 @@ const maxLength = 120_000; // fits the largest playground text, even if it does 
 export const tabs = ['race', 'lessons', 'queue', 'redlock', 'code', 'playground'];
 
 // A parameter is written as "p.flag" if its flag is one of these keys, or is a user's own.
-const reserved = ['v', 'protocol', 'faults', 'stop', 'for', 'jump', 'jumps', 'properties', 'timing', 'show', 'pair', 'lesson', 'step', 'tab', 'src', 'language'];
+const reserved = ['v', 'protocol', 'faults', 'stop', 'for', 'jump', 'jumps', 'properties', 'timing', 'show', 'pair', 'lesson', 'step', 'tab', 'src', 'language', 'file', 'client'];
 const keyOf = (/** @type {string} */ flag) => (reserved.includes(flag) ? `p.${flag}` : flag);
 
 /** @param {State} state */
@@ -32,8 +32,12 @@ export function fragmentOf(state) {
     pair: !state.compare && 'off',
     lesson: state.lesson,
     language: state.language,
+    file: state.file,
+    client: !state.fence && 'unfenced',
     step: String(state.step ?? ''),
     tab: state.tab,
+    checked: state.checked && 'yes',
+    draft: state.draft,
     src: state.source,
   }).flatMap(([key, value]) => (value ? [[key, value]] : []));
   return '#' + new URLSearchParams(pairs).toString().replaceAll('%2C', ',').replaceAll('%3D', '=');
@@ -85,6 +89,8 @@ export function stateOf(fragment, catalog) {
   const state = { ...initial(catalog, tab === 'playground' ? tab : 'race'), tab };
   if (tab === 'playground') {
     state.source = take('src') ?? '';
+    state.draft = take('draft') ?? '';
+    state.checked = Boolean(take('checked', oneOf(['yes'])));
     state.faults = take('faults', (text) => faultsProblem(text, () => true)) ?? '';
     state.params = Object.fromEntries([...pairs.keys()].filter((key) => key.startsWith('p.')).map((key) => [key.slice(2), take(key) ?? '']));
   } else {
@@ -112,6 +118,8 @@ export function stateOf(fragment, catalog) {
     state.compare = !take('pair', oneOf(['off']));
     state.lesson = take('lesson', oneOf(catalog.lessons.map((l) => l.id))) ?? '';
     state.language = take('language', oneOf(Object.keys(languageNames))) ?? '';
+    state.file = take('file') ?? '';
+    state.fence = !take('client', oneOf(['unfenced']));
   }
   state.timing = take('timing', oneOf(['bounded', 'any'])) ?? state.timing;
   const step = take('step', { kind: 'number', hi: 100_000 });

@@ -2,8 +2,9 @@
 // engine decides; a cell leads to its numbers.
 
 import { html, useEffect, useMemo, useRef, useState } from './vendor/preact.js';
-import { fresh, useQuery } from './hooks.js';
-import { Command, QueryStatus } from './parts.js';
+import { fresh } from './hooks.js';
+import { Command, OutOfDate, QueryStatus } from './parts.js';
+import { useHasPendingChange, useResult } from './results.js';
 import { durationOf, secondsOf, spaced } from './time.js';
 import { boundOf, checkRequest, protocolOf, valueOf } from './state.js';
 
@@ -46,7 +47,7 @@ export function PhaseMap({ backend, state, catalog, onState }) {
   delete setup.params[axes.y.flag];
   const body = { setup, ...axes, properties: state.properties };
   const [rows, setRows] = useState({ key: '', cells: [] });
-  const asked = useQuery(backend, 'map', body, {
+  const asked = useResult(backend, 'map', body, {
     wait: 150,
     onProgress: (spots, of) => setRows((was) => {
       const cells = was.key === of ? was.cells.slice() : [];
@@ -63,7 +64,9 @@ export function PhaseMap({ backend, state, catalog, onState }) {
   const [xs, ys] = useMemo(() => (drawn ? [drawn.x, drawn.y] : [valuesOf(axes.x), valuesOf(axes.y)]), [scale, drawn]);
   const cells = drawn?.rows ?? (rows.key === key ? rows.cells : []);
   const here = { x: nearest(xs, valueOf(state, protocol, protocol.lease)), y: nearest(ys, state.for) };
-  return html`<section class="map">
+  const stale = useHasPendingChange(); // other settings get an empty map
+  return html`<section class="map ${stale ? 'stale' : ''}">
+    ${stale && html`<${OutOfDate} />`}
     <${QueryStatus} query=${asked} what="Checking" />
     <${Grid} ...${{ xs, ys, cells, here, axes }} onPick=${(x, y) => onState({ ...state, params: { ...state.params, [axes.x.flag]: xs[x] }, for: ys[y], timing: 'bounded', note: null, step: null }, true)} />
     <${Legend} />

@@ -29,6 +29,7 @@ export function Pane({ run, title, step, onStep, stale, evidence, role = '', spa
       <h2><span>${title}: <span class=${outcome.tone}><span aria-hidden="true">${'sign' in outcome ? outcome.sign : signs[outcome.tone]} </span>${outcome.title}</span></span>
         ${stale ? html`<${OutOfDate} />` : role === 'selected' && html`<span class="badge">selected</span>`}</h2>
       <p>${!outcome.uneventful && html`<button class="link" data-go="outcome" onClick=${() => onStep(null)}>Step ${outcome.step}</button> `}${outcome.text}</p>
+      ${run.reason && html`<p class="reason">${run.reason}</p>`}
       <p class="scope">${outcome.scope}${'except' in outcome && outcome.except && html` <span class="except">${outcome.except}.</span>`}</p>
       ${span && timed ? html`<${Timeline} ...${{ run, now, span }} />` : null}
       ${run.moments[now]?.status && html`<${Status} moment=${run.moments[now]} />`}

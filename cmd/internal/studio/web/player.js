@@ -1,7 +1,7 @@
 // @ts-check
 // Stepping through a run: by buttons, by keys, or as an animation.
 
-import { html, useLayoutEffect, useState } from './vendor/preact.js';
+import { html, useLayoutEffect, useRef, useState } from './vendor/preact.js';
 import { useLatest, useWindow } from './hooks.js';
 import { lastOf, stepIn } from './outcome.js';
 import { sentence } from './parts.js';
@@ -23,13 +23,26 @@ function isTaken({ target, key, ctrlKey, metaKey, altKey, defaultPrevented }) {
 /**
  * @param {Run | undefined} run
  * @param {State['step']} step
- * @param {(step: State['step']) => void} onStep
+ * @param {(step: State['step']) => void} select
+ * @param {{stale: boolean, shortcuts?: boolean, opening?: number}} options stale says that the run is out
+ *   of date. opening is the step to show until one is selected, if that is not the outcome.
  * @returns {Player}
  */
-export function usePlayer(run, step, onStep, shortcuts = true) {
+export function usePlayer(run, step, select, { stale, shortcuts = true, opening }) {
+  // A step that was selected in an outdated run means nothing in the next one.
+  const isOfStaleRun = useRef(false);
+  useLayoutEffect(() => {
+    if (isOfStaleRun.current) select(null);
+    isOfStaleRun.current = false;
+  }, [run]);
+
   const [played, setPlayed] = useState(/** @type {Run | null} */ (null));
   const playing = played === run;
-  const [now, last, outcome] = run ? [stepIn(run, step), lastOf(run), stepIn(run, null)] : [0, 0, 0];
+  const [now, last, outcome] = run ? [stepIn(run, step ?? opening ?? null), lastOf(run), stepIn(run, null)] : [0, 0, 0];
+  const onStep = (/** @type {State['step']} */ n) => {
+    isOfStaleRun.current = stale;
+    select(n === null && opening !== undefined ? outcome : n);
+  };
   const latest = useLatest(onStep);
   const goto = (/** @type {State['step']} */ n) => {
     setPlayed(null);

@@ -3,28 +3,34 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './vendor/preact.js';
 import { Explanation } from './checker.js';
-import { draftName, savedDrafts, useDraft } from './draft.js';
-import { Faults, Field, InvalidFields, Timing, errorAt } from './fields.js';
+import { useDraft } from './draft.js';
+import { Faults, Field, Timing, errorAt } from './fields.js';
 import { fresh, useLatest, useQuery } from './hooks.js';
 import { Inspector } from './inspector.js';
 import { inPageWords } from './labels.js';
+import { StartFrom } from './models.js';
 import { Pane } from './pane.js';
 import { Disclosure, ErrorNote } from './parts.js';
 import { Controls, usePlayer } from './player.js';
+import { useResult } from './results.js';
 import { useShare } from './share.js';
-import { flagsOf, initial, valueOf } from './state.js';
+import { flagsOf, initial, valueOf, without } from './state.js';
 import { spanOf } from './timeline.js';
 import { VerdictBar, evidenceOf, useCheck } from './verdict.js';
 
-/** @param {{text: string, inspection: Query<Inspection>, onEdit: (text: string, replacesAll: boolean) => void, onCheck: () => void}} props */
+/** @typedef {ReturnType<import('./editor.js').createEditor>} TextEditor */
+
+/**
+ * @param {{text: string, inspection: Query<Inspection>, editor: TextEditor | null, onReady: (editor: TextEditor) => void,
+ *   onEdit: (text: string, replacesAll: boolean) => void, onCheck: () => void}} props
+ */
 function Editor(props) {
-  const { text, inspection } = props;
+  const { text, inspection, editor, onReady } = props;
   const host = useRef(/** @type {HTMLElement | null} */ (null));
-  const [editor, setEditor] = useState(/** @type {ReturnType<import('./editor.js').createEditor> | null} */ (null));
   const latest = useLatest(props);
   useEffect(() => {
     import('./editor.js').then(({ createEditor }) => setTimeout(() => host.current &&
-      setEditor(createEditor(host.current, { onEdit: (...edit) => latest.current.onEdit(...edit), onCheck: () => latest.current.onCheck() }))));
+      onReady(createEditor(host.current, { onEdit: (...edit) => latest.current.onEdit(...edit), onCheck: () => latest.current.onCheck() }))));
   }, []);
   useEffect(() => editor?.destroy, [editor]);
   useLayoutEffect(() => editor?.load(text), [editor, text]);
@@ -38,30 +44,11 @@ function Editor(props) {
     </div>`;
 }
 
-/** @param {{catalog: Catalog, drafts: string[], onText: (text: string) => void, onSpec: (name: string) => void}} props */
-function StartFrom({ catalog, drafts, onText, onSpec }) {
-  const texts = new Map([['starter', catalog.starter]]);
-  drafts.forEach((draft, i) => texts.set(`draft-${i + 1}`, draft));
-  const pick = (/** @type {{target: HTMLSelectElement}} */ { target }) => {
-    const text = texts.get(target.value);
-    if (text === undefined) onSpec(target.value);
-    else onText(text);
-    target.value = '';
-  };
-  return html`<select id="start-from" aria-label="Start from" onChange=${pick}>
-    <option value="" hidden>Start from…</option><option value="starter">The starter model</option>
-    ${drafts.length > 0 && html`<optgroup label="Your drafts, the latest first">
-      ${drafts.map((draft, i) => html`<option value="draft-${i + 1}">${i + 1}. ${draftName(draft)}</option>`)}</optgroup>`}
-    <optgroup label="Short models of the core locks">${catalog.textbook.map((spec) => html`<option value=${spec}>${spec}.murphi</option>`)}</optgroup>
-    <optgroup label="Library specs">${[...new Set(catalog.protocols.map((p) => p.spec))].map((spec) => html`<option value=${spec}>${spec}.murphi</option>`)}</optgroup>
-  </select>`;
-}
-
 /** @param {TabProps & {protocol: Protocol, error?: EngineError}} props */
 function Options(props) {
   const { state, onState, protocol, error } = props;
   return html`<div class="options"><${Faults} ...${props} /><${Timing} ...${props} />
-    ${(state.timing === 'any' ? protocol.params : flagsOf(protocol)).map((param) => html`<${Field} key=${param.flag} param=${param}
+    ${((state.timing || protocol.timing) === 'any' ? protocol.params : flagsOf(protocol)).map((param) => html`<${Field} key=${param.flag} param=${param}
       value=${valueOf(state, protocol, param.flag)} error=${errorAt([error], param.flag)}
       onChange=${(/** @type {string} */ v) => onState({ ...state, params: { ...state.params, [param.flag]: v }, step: null })} />`)}</div>`;
 }
@@ -77,12 +64,29 @@ const Guide = () => html`<div class="guide"><h2>Check your own protocol</h2>
   </dl>
   <p class="soft">Your text is kept in this browser and in the link. <b>Start from…</b> lists every draft until you delete it.</p></div>`;
 
+/**
+ * Chooses the run to show. A SAFE has an example; that of a timed check with a pause, if
+ * possible, shows how the lock survives the longest one.
+ * @param {Backend} backend @param {import('./verdict.js').CheckState} check @param {CheckRequest} request @param {Protocol | undefined} protocol
+ */
+function useRun(backend, check, request, protocol) {
+  const safe = fresh(check.query)?.verdict === 'safe' ? check.result?.result : undefined;
+  const pause = protocol?.scripted && safe && 'pause' in safe.config.faults && safe.config.timing.durations[protocol.pause ?? ''];
+  const scripted = pause ? { setup: request.setup, script: { stop: 'pause', for: pause } } : null;
+  const schedule = useResult(backend, 'run', scripted);
+  const needsExample = Boolean(safe) && (!scripted || Boolean(schedule.error));
+  const example = useResult(backend, 'check', needsExample ? { ...request, brief: true, example: true } : null);
+
+  if (needsExample) return { title: 'Example', run: fresh(example)?.example, busy: example.busy, shared: { example: true } };
+  if (scripted) return { title: 'One schedule', run: fresh(schedule), busy: schedule.busy, shared: { run: scripted } };
+  return { title: 'Counterexample', run: check.result?.run, busy: false, shared: {} };
+}
+
 /** @param {TabProps} props */
 export function PlaygroundTab(props) {
   const { backend, catalog, state, onState } = props;
-  const { text, warning, load, edit, discard } = useDraft(props);
-  const [submitted, submit] = useState('');
-  const [invalid, setInvalid] = useState(0);
+  const { text, warning, drafts, isSaved, newer, open, edit, discard } = useDraft(props);
+  const [editor, setEditor] = useState(/** @type {TextEditor | null} */ (null));
   const [wantedSpec, wantSpec] = useState('');
   const spec = useQuery(backend, 'source', wantedSpec ? { spec: wantedSpec } : null);
   // An empty source would mean a library protocol. Text past the limit is not sent: the engine rejects it anyway.
@@ -92,62 +96,61 @@ export function PlaygroundTab(props) {
   const protocol = lastValid.current = inspection.result?.protocol ?? lastValid.current;
   const valid = Boolean(fresh(inspection)?.protocol);
   const request = { setup: { source, params: state.params, faults: state.faults }, timing: state.timing };
-  const check = useCheck(backend, submitted === source && valid ? request : null, invalid > 0);
-  // A timed check without a counterexample shows how the lock survives its longest pause.
-  const result = check.result?.result;
-  const pause = protocol?.scripted && result && 'pause' in result.config.faults &&
-    result.config.timing.durations[protocol.pause ?? ''];
-  const scheduled = Boolean(pause) && !check.result?.run && !check.stale;
-  const scripted = scheduled ? { setup: request.setup, script: { stop: 'pause', for: pause } } : null;
-  const schedule = useQuery(backend, 'run', scripted);
-  const run = scheduled ? fresh(schedule) : check.result?.run;
+  const check = useCheck(backend, state.checked && valid ? request : null);
+  const { title, run, busy, shared } = useRun(backend, check, request, protocol);
   const error = protocol && inPageWords(check.query.error, protocol);
-  const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
+  const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale: check.stale });
   const model = { name: 'playground.murphi', type: 'text/plain', text: text ?? '' };
-  useShare({ check: request, current: check.current && !schedule.busy, run: (run && scripted) ?? undefined, model });
+  useShare({ check: request, current: check.current && !busy, ...shared, model });
 
-  const change = (/** @type {Partial<State>} */ part) => {
-    onState({ ...state, ...part, step: null }, true);
-    window.scrollTo(0, 0);
-  };
-  const reset = () => change({ ...initial(catalog, 'playground'), source: state.source });
+  const change = (/** @type {Partial<State>} */ part) => onState({ ...state, ...part, step: null }, true);
+  const defaults = initial(catalog, 'playground');
+  const reset = () => change({ params: defaults.params, faults: defaults.faults, timing: defaults.timing });
   const onCheck = () => {
-    if (submitted) onState({ ...state, step: null });
-    submit(source);
+    // Only the first check is that of the link, and keeps its step.
+    onState({ ...state, checked: true, step: check.result ? null : state.step });
     check.query.retry();
   };
-  const startFrom = (/** @type {string} */ next) => {
+  const onRepair = (/** @type {Remedy} */ { edits, params }) => {
+    if (!edits || !editor) {
+      change({ params: { ...state.params, ...params } });
+      return;
+    }
+    editor.apply(edits);
+    onState({ ...state, params: without(state.params, Object.keys(params)), checked: true, step: null });
+  };
+  const startFrom = (/** @type {{id?: string, text: string}} */ next) => {
     wantSpec('');
-    reset();
-    load(next);
+    open(next, defaults);
   };
   const arrived = fresh(spec);
-  useLayoutEffect(() => arrived && startFrom(arrived.text), [arrived]);
-  const drafts = savedDrafts();
+  useLayoutEffect(() => arrived && startFrom({ text: arrived.text }), [arrived]);
   const onDiscard = () => confirm('Delete this draft from this browser?') && discard();
-  const overrides = Object.entries({ ...state.params, faults: state.faults, timing: state.timing === 'any' ? '' : state.timing })
+  const overrides = Object.entries({ ...state.params, faults: state.faults, timing: state.timing })
     .filter(([, value]) => value).map(([flag, value]) => `--${flag} ${value}`).join(' ');
-  const started = protocol && (check.result || (submitted === source && valid));
+  const started = protocol && (check.result || (state.checked && valid));
+  const isRejected = state.checked && text !== undefined && !valid && !inspection.busy;
   return html`${warning && html`<p class="notice" role="alert">${warning}</p>`}
+    ${newer && html`<p class="notice" role="alert" id="older">This is an older version of your draft. An edit here starts another draft.
+      ${' '}<button class="link" onClick=${() => open(newer, { step: null })}>Open the newest version</button></p>`}
     <div class="playground">
       <section class="source" aria-label="Editor">
         <div class="buttons"><${StartFrom} ...${{ catalog, drafts }} onText=${startFrom} onSpec=${wantSpec} />
-          ${drafts.includes(text ?? '') && html`<button class="link" id="discard" onClick=${onDiscard}>Delete draft</button>`}
+          ${isSaved && html`<button class="link" id="discard" onClick=${onDiscard}>Delete draft</button>`}
           <button class="main" id="check" title="Ctrl+Enter" onClick=${onCheck}>Check</button></div>
         <${ErrorNote} error=${spec.error} />
-        ${text !== undefined && html`<${Editor} ...${{ text, inspection, onCheck }} onEdit=${edit} />`}
+        ${text !== undefined && html`<${Editor} ...${{ text, inspection, editor, onCheck }} onReady=${setEditor} onEdit=${edit} />`}
       </section>
       <section class="results" aria-label="Result">
-        ${submitted === source && !valid && !inspection.busy && html`<${ErrorNote} error=${inspection.error ?? new Error('Fix the errors in the spec first.')} />`}
+        ${isRejected && html`<${ErrorNote} error=${inspection.error ?? new Error('Fix the errors in the spec first.')} />`}
         ${overrides && html`<p id="overrides">With <code>${overrides}</code> <button class="link" onClick=${reset}>Reset</button></p>`}
-        ${started ? html`<${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="explanation" />` : html`<${Guide} />`}
-        ${run && html`<${Pane} title=${scheduled ? 'One schedule' : 'Counterexample'} run=${run} span=${spanOf(run)} evidence=${evidenceOf(check)}
+        ${started ? html`<${VerdictBar} check=${check} error=${error} more="explanation" />` : html`<${Guide} />`}
+        ${protocol && flagsOf(protocol).length + protocol.faults.length > 0 && html`<${Disclosure} id="options" title="Parameters and faults">
+          <${Options} ...${props} protocol=${protocol} error=${error} /><//>`}
+        ${run && html`<${Pane} title=${title} run=${run} span=${spanOf(run)} evidence=${evidenceOf(check)}
           stale=${check.stale} step=${state.step} onStep=${player.goto} /><${Controls} ...${{ run, player }} />
           <${Disclosure} id="inspector" title="State after step ${player.now}"><${Inspector} run=${run} now=${player.now} /><//>`}
-        ${protocol && flagsOf(protocol).length + protocol.faults.length > 0 && html`<${Disclosure} id="options" title="Parameters and faults">
-          <${InvalidFields.Provider} value=${setInvalid}><${Options} ...${props} protocol=${protocol} error=${error} /><//><//>`}
-        <${Explanation} ...${{ backend, check, request, protocol }}
-          onRepair=${(/** @type {Remedy} */ r) => change({ params: { ...state.params, ...r.params }, faults: r.faults ?? state.faults })}
+        <${Explanation} ...${{ backend, check, request, protocol, onRepair }}
           onBreak=${(/** @type {Break} */ b) => change({ params: b.setup.params, faults: b.setup.faults, timing: b.timing })} />
       </section>
     </div>`;

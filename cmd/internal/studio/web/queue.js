@@ -10,15 +10,16 @@ import { fresh } from './hooks.js';
 import { inPageWords } from './labels.js';
 import { Lanes } from './lanes.js';
 import { LessonLink } from './lessons.js';
-import { outcomeOf, stepIn } from './outcome.js';
+import { outcomeOf } from './outcome.js';
 import { Pane } from './pane.js';
-import { Busy, Choice } from './parts.js';
+import { Busy, Choice, OutOfDate } from './parts.js';
 import { Controls, stepText, usePlayer } from './player.js';
+import { useResult } from './results.js';
 import { ProtocolPicker } from './settings.js';
 import { useShare } from './share.js';
 import { checkRequest, coversSchedule, initial, only, paramOf, pastLease, protocolOf, runRequest, valueOf, withFaults, withLock, withParams, withSchedule } from './state.js';
 import { durationOf, formatNanos, spaced } from './time.js';
-import { Advice, Unplayable, VerdictBar, evidenceOf, useCheck, useLockQuery, useShown } from './verdict.js';
+import { Advice, Unplayable, VerdictBar, evidenceOf, useCheck, useShown } from './verdict.js';
 
 /** @param {Protocol} protocol */
 const isQueue = (protocol) => protocol.scripted && protocol.family === 'queue';
@@ -76,7 +77,7 @@ function useLargestCheck(backend, state, protocol) {
   const [reduced, setReduced] = useState({ key: '', clients: 0 });
   const clients = reduced.key === key ? reduced.clients : most;
   const request = checkRequest(withValues(state, { clients: String(clients) }), protocol);
-  const check = useCheck(backend, request, false);
+  const check = useCheck(backend, request);
 
   const result = fresh(check.query);
   const isTooLarge = result?.verdict === 'incomplete' && result.result.limit !== undefined && clients > fewest;
@@ -92,19 +93,20 @@ export function QueueTab(props) {
   const opened = isQueue(protocolOf(catalog, linked.protocol)) ? linked : initial(catalog, 'queue');
   const protocol = protocolOf(catalog, opened.protocol);
   const state = crowded(opened, protocol);
-  const schedule = useLockQuery(backend, 'run', runRequest(state));
+  const schedule = useResult(backend, 'run', runRequest(state, protocol));
   const { check, request, clients, isReduced } = useLargestCheck(backend, state, protocol);
-  const { run, isFound, stale, ...shown } = useShown(schedule, check, false);
+  const { run, isFound, stale, ...shown } = useShown(schedule, check);
   const hasHerd = Boolean(paramOf(protocol, 'watch')) && valueOf(state, protocol, 'watch') !== 'parent' && !shown.unplayable;
-  const herd = useLockQuery(backend, 'run', hasHerd ? runRequest(withValues(state, { watch: 'parent' })) : null);
-  const player = useQueuePlayer(run, state.step, (step) => onState({ ...state, step }), { selected: true, isFound });
-  useShare({ check: request, current: check.current && !stale, run: isFound || !run ? undefined : runRequest(state) });
+  const herdRequest = hasHerd ? runRequest(withValues(state, { watch: 'parent' }), protocol) : null;
+  const herd = useResult(backend, 'run', herdRequest);
+  const player = useQueuePlayer(run, state.step, (step) => onState({ ...state, step }), { stale, selected: true, isFound });
+  useShare({ check: request, current: check.current && !stale, run: isFound || !run ? undefined : runRequest(state, protocol) });
 
   const fails = run !== undefined && outcomeOf(run).tone === 'bad';
   const evidence = { ...evidenceOf(check), excluded: !coversSchedule(state, protocol), clients: isReduced ? clients : undefined };
   const title = isFound ? 'Counterexample' : hasHerd ? 'Each watches its predecessor' : 'This schedule';
   const herdPane = hasHerd && (herd.result
-    ? html`<${Herd} run=${herd.result} stale=${herd.stale} />`
+    ? html`<${Herd} key=${JSON.stringify(herdRequest)} run=${herd.result} stale=${herd.stale} />`
     : herd.busy && html`<${Placeholder} what="Playing the thundering herd" />`);
   return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it. The queue alone does not protect the data.
       ${' '}<${LessonLink} id="queue" ...${{ catalog, openTab }} /></p>
@@ -120,7 +122,7 @@ export function QueueTab(props) {
         <${Controls} ...${{ run, player }} /></div>
       ${herdPane}
     </div>`}
-    ${run && !isFound && hasHerd && herd.result && html`<${Tally} own=${run} herd=${herd.result} />`}
+    ${run && !isFound && hasHerd && herd.result && html`<${Tally} own=${run} herd=${herd.result} stale=${stale || herd.stale} />`}
     <${Advice} check=${check} />`;
 }
 
@@ -128,11 +130,11 @@ export function QueueTab(props) {
  * Steps through a run. A schedule opens just before its first hand-over, with all watches set, and a
  * counterexample on its violation. The selected run has the keys.
  * @param {Run | undefined} run @param {State['step']} step @param {(step: State['step']) => void} onStep
- * @param {{selected?: boolean, isFound?: boolean}} options
+ * @param {{stale: boolean, selected?: boolean, isFound?: boolean}} options
  */
-function useQueuePlayer(run, step, onStep, { selected = false, isFound = false } = {}) {
+function useQueuePlayer(run, step, onStep, { stale, selected = false, isFound = false }) {
   const opening = run && !isFound ? handOvers(run)[0] : undefined;
-  return usePlayer(run, step ?? (opening ? opening.step - 1 : null), (n) => onStep(n ?? (run ? stepIn(run, null) : null)), selected);
+  return usePlayer(run, step, onStep, { stale, shortcuts: selected, opening: opening && opening.step - 1 });
 }
 
 /** Keeps the place of a run that the engine has not returned yet. @param {{what: string}} props */
@@ -141,9 +143,9 @@ const Placeholder = ({ what }) => html`<div class="panel placeholder"><${Busy} w
 /** @param {{run: Run, stale: boolean}} props */
 function Herd({ run, stale }) {
   const [step, setStep] = useState(/** @type {State['step']} */ (null));
-  const player = useQueuePlayer(run, step, setStep);
+  const player = useQueuePlayer(run, step, setStep, { stale });
   return html`<div><div class="pane ${stale ? 'stale' : ''}">
-    <div class="summary"><h2>Thundering herd: all watch the parent</h2><p>The same clients, but each hand-over wakes them all.</p>
+    <div class="summary"><h2>Thundering herd: all watch the parent${stale && html`<${OutOfDate} />`}</h2><p>The same clients, but each hand-over wakes them all.</p>
       <p class="scope">It shows who is woken; the verdict above is not about it.</p></div>
     <${QueueView} run=${run} now=${player.now} name="herd" /></div><${Controls} ...${{ run, player }} /></div>`;
 }
@@ -205,13 +207,13 @@ function Entry({ n, i, lease, woken }) {
 /** The steps that wake somebody. @param {Run} run */
 const handOvers = (run) => run.moments.map((m, i) => ({ step: i + run.view.first, woken: m.queue?.woken ?? [] })).filter((h) => h.woken.length > 0);
 
-/** @param {{own: Run, herd: Run}} props */
-function Tally({ own, herd }) {
+/** @param {{own: Run, herd: Run, stale: boolean}} props */
+function Tally({ own, herd, stale }) {
   const row = (/** @type {string} */ title, /** @type {Run} */ run) => {
     const all = handOvers(run);
     return html`<tr><th scope="row">${title}</th><td>${all.map((h) => h.woken.length).join(', ') || 'none'}</td><td>${Math.max(0, ...all.map((h) => h.woken.length))}</td></tr>`;
   };
-  return html`<section class="panel" aria-labelledby="tally-title"><h2 id="tally-title">Clients woken per hand-over</h2>
+  return html`<section class="panel" aria-labelledby="tally-title"><h2 id="tally-title">Clients woken per hand-over ${stale && html`<${OutOfDate} />`}</h2>
     <table id="tally"><thead><tr><th scope="col">watch</th><th scope="col">woken at each</th><th scope="col">most at once</th></tr></thead>
     <tbody>${row('the predecessor', own)}${row('the parent (herd)', herd)}</tbody></table>
     <p>A client that is woken needlessly lists the entries again and keeps waiting.</p></section>`;

@@ -3,30 +3,31 @@
 
 import { html, useLayoutEffect, useState } from './vendor/preact.js';
 import { Explanation } from './checker.js';
-import { InvalidFields } from './fields.js';
 import { Inspector } from './inspector.js';
 import { inPageWords, mainLabels } from './labels.js';
 import { LessonLink } from './lessons.js';
 import { PhaseMap } from './map.js';
+import { useOfferedControls } from './offered.js';
 import { Pane } from './pane.js';
 import { Disclosure } from './parts.js';
 import { Controls, usePlayer } from './player.js';
+import { useResult } from './results.js';
 import { Settings } from './settings.js';
 import { useShare } from './share.js';
-import { boundOf, checkRequest, coversSchedule, ofCheck, hasToken, pastLease, protocolOf, runRequest, valueOf, withParams } from './state.js';
+import { boundOf, checkRequest, coversSchedule, hasToken, isOffered, ofCheck, pastLease, protocolOf, runRequest, valueOf, withParams } from './state.js';
 import { spanOf } from './timeline.js';
 import { Tolerances } from './tolerances.js';
-import { Unplayable, VerdictBar, evidenceOf, useCheck, useLockQuery, useShown } from './verdict.js';
+import { Unplayable, VerdictBar, evidenceOf, useCheck, useShown } from './verdict.js';
 
 /**
  * Plays the schedule of some settings, checks all others, and chooses the run to show.
  * @param {TabProps} props
  * @param {State | null} state null asks for nothing
- * @param {{invalid: boolean, selected: boolean}} options
+ * @param {{selected: boolean}} options
  */
-function useSide({ backend, catalog }, state, { invalid, selected }) {
+function useSide({ backend, catalog }, state, { selected }) {
   const protocol = protocolOf(catalog, state?.protocol);
-  const schedule = useLockQuery(backend, 'run', state && protocol.scripted ? runRequest(state) : null, { live: true });
+  const schedule = useResult(backend, 'run', state && protocol.scripted ? runRequest(state, protocol) : null, { live: true });
   // When the page opens, the selected schedule has the engine to itself.
   const [started, setStarted] = useState(false);
   useLayoutEffect(() => setStarted(started || !selected || !schedule.busy), [schedule.busy]);
@@ -34,8 +35,8 @@ function useSide({ backend, catalog }, state, { invalid, selected }) {
   // The other side has no verdict bar, and only shows the exceptions to a SAFE.
   const explained = selected ? undefined : excluded ? [] : ['safe'];
   const request = state && started ? checkRequest(state, protocol) : null;
-  const check = useCheck(backend, request, invalid, explained);
-  const shown = useShown(schedule, check, invalid, !protocol.scripted || state?.show === 'every');
+  const check = useCheck(backend, request, explained);
+  const shown = useShown(schedule, check, !protocol.scripted || state?.show === 'every');
   const playable = protocol.scripted && !shown.unplayable;
   const evidence = { ...evidenceOf(check), busy: check.query.busy || !started, excluded };
   return { ...shown, run: playable || shown.isFound ? shown.run : undefined, check, evidence, started, playable, request };
@@ -48,31 +49,32 @@ function useSide({ backend, catalog }, state, { invalid, selected }) {
  */
 function useSameRun(backend, side, opposite) {
   const follows = opposite.isFound && side.check.result?.verdict === 'safe';
-  const query = useLockQuery(backend, 'check', follows && side.request ? { ...side.request, brief: true, example: true } : null);
+  const query = useResult(backend, 'check', follows && side.request ? { ...side.request, brief: true, example: true } : null);
   return follows ? { ...side, run: query.result?.example, stale: query.stale, busy: side.busy || query.busy, example: true } : { ...side, example: false };
 }
 
 /** @param {TabProps} props */
-export function RaceTab(props) {
-  const { backend, catalog, state, onState, openTab } = props;
-  const protocol = protocolOf(catalog, state.protocol);
-  const [invalid, setInvalid] = useState(0);
+export function RaceTab({ backend, catalog, state: linked, onState, openTab }) {
+  const protocol = protocolOf(catalog, linked.protocol);
+  const state = useOfferedControls(backend, linked, protocol);
+  const props = { backend, catalog, state, onState, openTab };
+  const hasLease = isOffered(state, protocol.lease);
   const comparable = hasToken(protocol);
   const fenced = comparable && valueOf(state, protocol, 'guard') !== 'none';
-  const selected = useSide(props, state, { invalid: invalid > 0, selected: true });
+  const selected = useSide(props, state, { selected: true });
   const alone = !selected.playable || (state.show === 'every' && selected.isFound);
   const paired = comparable && state.compare && !alone;
   const opposite = paired && selected.started ? withParams(state, catalog, { guard: fenced ? 'none' : 'reject-lower' }) : null;
-  const beside = useSide(props, opposite, { invalid: invalid > 0, selected: false });
+  const beside = useSide(props, opposite, { selected: false });
   const own = useSameRun(backend, selected, paired ? beside : selected);
   const other = useSameRun(backend, beside, selected);
   const { check, run } = own;
   // Only a SAFE that the verdict bar does not share needs a warning of its own.
   const aside = check.stale || other.check.result?.verdict !== check.result?.verdict;
   const request = checkRequest(state, protocol);
-  const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
+  const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale: own.stale });
   const isSchedule = run && !own.isFound && !own.example;
-  useShare({ check: request, current: check.current && !own.stale, run: isSchedule ? runRequest(state) : undefined, example: Boolean(run) && own.example });
+  useShare({ check: request, current: check.current && !own.stale, run: isSchedule ? runRequest(state, protocol) : undefined, example: Boolean(run) && own.example });
 
   const open = (/** @type {State} */ next) => {
     onState({ ...next, note: null, step: null }, true);
@@ -92,7 +94,7 @@ export function RaceTab(props) {
   return html`<div class="race ${timeline ? '' : 'steps-only'}">
     <div class="stage">
       <p class="start"><${LessonLink} id=${fenced ? 'fencing' : 'longer-ttl'} ...${{ catalog, openTab }} /></p>
-      <${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="explanation">${check.result?.run && own.playable && switchTo && html`<button
+      <${VerdictBar} check=${check} error=${error} more="explanation">${check.result?.run && own.playable && switchTo && html`<button
         class="small" id="switch-run" onClick=${() => open({ ...state, show: alone ? 'schedule' : 'every' })}>${switchTo}</button>`}<//>
       ${run && !own.isFound && html`<p class="intro">${run.intro}</p>`}
       <${Unplayable} reason=${own.unplayable} />
@@ -103,14 +105,14 @@ export function RaceTab(props) {
       ${run && html`<${Controls} ...${{ run, player }}>${comparable && !alone && html`<label class="check">
         <input type="checkbox" id="compare" checked=${state.compare} onChange=${() => onState({ ...state, compare: !state.compare }, true)} />Side by side</label>`}<//>`}
     </div>
-    <${InvalidFields.Provider} value=${setInvalid}><${Settings} ...${props} errors=${[error]} /><//>
+    <${Settings} ...${props} errors=${[error]} />
     <div class="below">
       ${run && html`<${Disclosure} id="inspector" title="State after step ${player.now}"><${Inspector} run=${run} now=${player.now} /><//>`}
       <${Explanation} ...${{ backend, check, request, protocol }} onBreak=${(/** @type {Break} */ b) => open(ofCheck(b, catalog))}
         onRepair=${(/** @type {Remedy} */ r) => open({ ...withParams(state, catalog, r.params), ...(r.faults ? { faults: r.faults, stop: 'none', jump: '' } : {}) })} />
-      ${protocol.lease && html`<${Disclosure} id="tolerances" title="Safe pause, outage and failover with these settings">
+      ${hasLease && html`<${Disclosure} id="tolerances" title="Safe pause, outage and failover with these settings">
         ${!error && html`<${Tolerances} ...${{ backend, request }} />`}<//>`}
-      ${protocol.lease && boundOf(state, protocol) && html`<${Disclosure} id="map" title="Map: which ${protocol.lease} survives which ${state.stop}?"><${PhaseMap} ...${props} /><//>`}
+      ${hasLease && boundOf(state, protocol) && html`<${Disclosure} id="map" title="Map: which ${protocol.lease} survives which ${state.stop}?"><${PhaseMap} ...${props} /><//>`}
     </div>
   </div>`;
 }

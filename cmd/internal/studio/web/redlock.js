@@ -2,19 +2,21 @@
 // The Redlock view: its nodes, who has the keys, whose clock jumps, and the window
 // in which a client relies on what it has.
 
-import { html, useState } from './vendor/preact.js';
+import { html } from './vendor/preact.js';
 import { Extras, changer } from './extras.js';
-import { Duration, Fencing, InvalidFields, JobTime, Timing, errorAt } from './fields.js';
+import { Duration, Fencing, JobTime, Timing, errorAt } from './fields.js';
 import { inPageWords, mainLabels } from './labels.js';
 import { LessonLink } from './lessons.js';
+import { useOfferedControls } from './offered.js';
 import { Pane } from './pane.js';
 import { Choice } from './parts.js';
 import { Controls, usePlayer } from './player.js';
+import { useResult } from './results.js';
 import { ProtocolPicker } from './settings.js';
 import { useShare } from './share.js';
 import { checkRequest, coversSchedule, initial, jobTime, only, protocolOf, runRequest, valueOf, withFaults, withJobTime, withLock, withSchedule, without } from './state.js';
 import { formatNanos, formatSeconds } from './time.js';
-import { Advice, Unplayable, VerdictBar, evidenceOf, useCheck, useLockQuery, useShown } from './verdict.js';
+import { Advice, Unplayable, VerdictBar, evidenceOf, useCheck, useShown } from './verdict.js';
 
 /** @param {Protocol} protocol */
 const isQuorum = (protocol) => protocol.scripted && protocol.family === 'quorum';
@@ -72,20 +74,21 @@ function Toolbar(props) {
 /** @param {TabProps} props */
 export function RedlockTab(props) {
   const { backend, state: linked, catalog, onState, openTab } = props;
-  const state = isQuorum(protocolOf(catalog, linked.protocol)) ? linked : initial(catalog, 'redlock');
-  const protocol = protocolOf(catalog, state.protocol);
-  const [invalid, setInvalid] = useState(0);
+  const opened = isQuorum(protocolOf(catalog, linked.protocol)) ? linked : initial(catalog, 'redlock');
+  const protocol = protocolOf(catalog, opened.protocol);
+  const state = useOfferedControls(backend, opened, protocol);
   const request = checkRequest(state, protocol);
-  const schedule = useLockQuery(backend, 'run', runRequest(state), { live: true });
-  const check = useCheck(backend, request, invalid > 0);
-  const { run, isFound, stale, ...shown } = useShown(schedule, check, invalid > 0);
+  const schedule = useResult(backend, 'run', runRequest(state, protocol), { live: true });
+  const check = useCheck(backend, request);
+  const { run, isFound, stale, ...shown } = useShown(schedule, check);
   const error = inPageWords(shown.error, protocol, mainLabels(state, protocol));
-  const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
-  useShare({ check: request, current: check.current && !stale, run: isFound || !run ? undefined : runRequest(state) });
-  return html`<p class="intro">Kleppmann’s race: client c1 has its key on a majority of the Redis nodes. One node’s clock jumps and expires the key, so c2 gets a majority too.
+  const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale });
+  useShare({ check: request, current: check.current && !stale, run: isFound || !run ? undefined : runRequest(state, protocol) });
+  const clocks = state.jump ? 'Kleppmann’s race: if a clock jumps far enough to expire a key, a second client can get a majority too.' : 'Here all clocks keep time.';
+  return html`<p class="intro">A client holds the lock with its key on a majority of the Redis nodes. ${clocks}
       ${' '}<${LessonLink} id="redlock" ...${{ catalog, openTab }} /></p>
-    <${InvalidFields.Provider} value=${setInvalid}><${Toolbar} ...${{ ...props, state, protocol, error }} /><//>
-    <${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="advice" />
+    <${Toolbar} ...${{ ...props, state, protocol, error }} />
+    <${VerdictBar} check=${check} error=${error} more="advice" />
     <${Unplayable} reason=${shown.unplayable} />
     ${run && !isFound && html`<p class="lead" id="story">${run.intro}</p>`}
     ${run && html`<div class="pair" aria-busy=${shown.busy}>

@@ -7,7 +7,8 @@ import { Duration, Faults, Fencing, Field, JobTime, Timing, errorAt } from './fi
 import { useLatest, useQuery } from './hooks.js';
 import { inPageWords, labelOf, mainLabels } from './labels.js';
 import { Choice, Disclosure, onValue, sentence } from './parts.js';
-import { boundOf, checkRequest, flagsOf, hasFault, hasToken, isAboutPauses, isPreset, jobTime, ofPreset, only, protocolOf, valueOf, withFaults, withJobTime, withParams, withProtocol, withSchedule, without } from './state.js';
+import { usePendingChange } from './results.js';
+import { boundOf, checkRequest, flagsOf, hasFault, hasToken, isAboutPauses, isOffered, isPreset, jobTime, ofPreset, only, protocolOf, valueOf, withFaults, withJobTime, withParams, withProtocol, withSchedule, without, work } from './state.js';
 import { secondsOf } from './time.js';
 
 /** @typedef {TabProps & {errors: (EngineError | undefined)[]}} SettingsProps */
@@ -33,10 +34,12 @@ function MoreSettings(props) {
   const change = changer(props);
   const { result, error } = useQuery(backend, 'inspect', checkRequest(state, protocol), { live: true });
   const elsewhere = [protocol.lease, jobTime, boundOf(state, protocol), state.jump && 'max-jump', ...Object.keys(protocol.fixed)];
-  const params = flagsOf(protocol).filter(({ flag }) => !elsewhere.includes(flag) && (flag in state.params || !result?.inactive.includes(flag)));
+  const hasEffect = (/** @type {string} */ flag) => !result?.inactive.includes(flag) && !(flag === work && isOffered(state, jobTime));
+  const params = flagsOf(protocol).filter(({ flag }) => !elsewhere.includes(flag) && (flag in state.params || hasEffect(flag)));
+  const values = { params: { ...result?.implied, ...state.params } };
   return (result || error) && html`<${Disclosure} id="group-Faults" title="Faults"><${Faults} ...${props} protocol=${protocol} /><//>
     ${[...new Set(params.map((p) => p.group))].map((group) => html`<${Disclosure} key=${group} id="group-${group}" title=${group}>
-      ${params.filter((p) => p.group === group).map((param) => html`<${Field} key=${protocol.name + param.flag} param=${param} value=${valueOf(state, protocol, param.flag)}
+      ${params.filter((p) => p.group === group).map((param) => html`<${Field} key=${protocol.name + param.flag} param=${param} value=${valueOf(values, protocol, param.flag)}
         error=${errorAt(errors, param.flag)} onChange=${(/** @type {string} */ v) => change(param.flag, withParams(state, catalog, { [param.flag]: v }), Boolean(param.values))} />`)}
     <//>`)}`;
 }
@@ -49,6 +52,7 @@ function MoreSettings(props) {
 function LockPicker(props) {
   const { backend, catalog, state } = props;
   const [pending, setPending] = useState('');
+  usePendingChange(pending !== '');
   const latest = useLatest(props);
   const lastPicked = useRef('');
   const pick = async (/** @type {string} */ name) => {
@@ -75,7 +79,7 @@ export function Settings(props) {
   const { catalog, state, onState, errors } = props;
   const change = changer(props);
   const protocol = protocolOf(catalog, state.protocol);
-  const lease = valueOf(state, protocol, protocol.lease);
+  const lease = isOffered(state, protocol.lease) ? valueOf(state, protocol, protocol.lease) : '';
   const labels = mainLabels(state, protocol);
   const kinds = stops.filter((kind) => kind === 'none' || hasFault(protocol, kind));
   const shownFlags = [protocol.lease, jobTime, hasToken(protocol) ? 'guard' : ''];

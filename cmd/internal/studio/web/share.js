@@ -41,7 +41,8 @@ function Menu({ backend, state }) {
     // A result may have arrived since the menu opened.
     const { check: request, current, run, example } = shown.current;
     if (!current) {
-      setStatus({ error: new Error('Nothing was saved: the result is missing or out of date. Save it once the check has finished.') });
+      const advice = model && !state.checked ? 'Press Check first.' : 'Save it once the check has finished.';
+      setStatus({ error: new Error(`Nothing was saved: the result is missing or out of date. ${advice}`) });
       return;
     }
     setStatus({ text: 'Writing…' });

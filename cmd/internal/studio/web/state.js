@@ -9,6 +9,9 @@ export const bounds = { pause: 'max-pause', freeze: 'max-pause', delay: 'max-del
 /** The flag for the length of the whole job. */
 export const jobTime = 'job-time';
 
+/** The flag for the length of one of its steps, which follows from that. */
+export const work = 'work';
+
 /** @param {Catalog} catalog @param {string} [name] */
 export const protocolOf = (catalog, name) => catalog.protocols.find((p) => p.name === name) ?? catalog.protocols[0];
 
@@ -107,6 +110,30 @@ export function withParams(state, catalog, change) {
   };
 }
 
+/**
+ * The job time that its field shows. A lock with a work time has a job of 0s by default. The field
+ * is empty if the job may take any time, or if a link gives the work time instead.
+ * @param {State} state @param {Protocol} protocol
+ */
+export function jobTimeOf({ params }, protocol) {
+  const hasDefault = paramOf(protocol, work) && !params[work];
+  return params[jobTime] ?? (hasDefault ? '0s' : '');
+}
+
+/** Reports whether the tab has a control for the lease or the job time. @param {State} state @param {string} flag */
+export const isOffered = ({ inactive }, flag) => inactive?.includes(flag) === false;
+
+/**
+ * The parameters of a request. A control gives its value even if that is the default, because
+ * `check` treats a given lease or job time differently. Without its control, a value stays out.
+ * @param {State} state @param {Protocol} protocol @returns {Params}
+ */
+function shownParams(state, protocol) {
+  const shown = Object.entries({ [protocol.lease]: valueOf(state, protocol, protocol.lease), [jobTime]: jobTimeOf(state, protocol) });
+  const given = shown.filter(([flag, value]) => value && isOffered(state, flag));
+  return { ...without(state.params, state.inactive ?? []), ...Object.fromEntries(given) };
+}
+
 /** Sets the job's length, or for '' leaves it to the lock's default. @param {State} state @param {string} length @returns {State} */
 export const withJobTime = (state, length) => ({
   ...state, params: length ? { ...state.params, [jobTime]: length } : without(state.params, [jobTime]),
@@ -115,7 +142,8 @@ export const withJobTime = (state, length) => ({
 /** @type {State} */
 const blank = {
   tab: 'race', protocol: '', params: {}, faults: '', properties: [], timing: 'bounded', stop: 'none', for: '15s',
-  jump: '', jumps: 0, show: 'schedule', compare: true, lesson: '', step: null, source: '', language: '', note: null,
+  jump: '', jumps: 0, show: 'schedule', compare: true, lesson: '', step: null, note: null, inactive: null,
+  source: '', draft: '', checked: false, language: '', file: '', fence: true, isBorrowed: false,
 };
 
 /** @param {Preset} preset @returns {State} */
@@ -197,13 +225,13 @@ export function withLock(controls, to) {
 export const only = (params, flags) => Object.fromEntries(Object.entries(params).filter(([flag]) => flags.includes(flag)));
 
 /** Opens the Code tab on the lock of another tab. @param {State} state @returns {State} */
-export const ofLock = ({ protocol, params }) => ({ ...blank, tab: 'code', protocol, params });
+export const ofLock = ({ protocol, params }) => ({ ...blank, tab: 'code', protocol, params: without(params, [jobTime]), isBorrowed: true });
 
 /** The state in which a tab first opens. @param {Catalog} catalog @returns {State} */
 export function initial(catalog, tab = 'race') {
   switch (tab) {
     case 'playground':
-      return { ...blank, tab, timing: 'any' };
+      return { ...blank, tab, timing: '' };
     case 'queue':
       return { ...blank, tab, protocol: 'zkqueue', faults: 'none', timing: 'any' };
     case 'redlock':
@@ -216,27 +244,37 @@ export function initial(catalog, tab = 'race') {
 /** @param {State} state @param {Preset} preset @param {Protocol} protocol */
 export function isPreset(state, preset, protocol) {
   const other = ofPreset(preset);
-  return other.protocol === state.protocol && JSON.stringify(runRequest(other).script) === JSON.stringify(runRequest(state).script) &&
+  return other.protocol === state.protocol && JSON.stringify(scriptOf(other)) === JSON.stringify(scriptOf(state)) &&
     flagsOf(protocol).every((p) => valueOf(other, protocol, p.flag) === valueOf(state, protocol, p.flag));
 }
 
-/** The request for the one schedule that the settings describe. @param {State} state */
-export const runRequest = ({ protocol, params, stop, for: length, jump, jumps }) => ({
-  setup: { protocol, params, faults: '' },
-  script: { stop, for: bounds[stop] ? length : '0s', ...(jump ? { jump, nodes: jumps || 1 } : {}) },
+/** @param {State} state @returns {Script} */
+const scriptOf = ({ stop, for: length, jump, jumps }) => ({ stop, for: bounds[stop] ? length : '0s', ...(jump ? { jump, nodes: jumps || 1 } : {}) });
+
+/** The request for the one schedule that the settings describe. @param {State} state @param {Protocol} protocol */
+export const runRequest = (state, protocol) => ({
+  setup: { protocol: state.protocol, params: shownParams(state, protocol), faults: '' },
+  script: scriptOf(state),
 });
+
+/**
+ * Drops the durations, for a check of any timing. One that turns on a feature stays, or that check would be of another lock.
+ * @param {Params} params @param {Protocol} protocol
+ */
+export const withoutTiming = (params, protocol) => without(params, protocol.durations.filter((d) => !d.impliesFeature).map((d) => d.flag));
 
 /** The flag that bounds the selected fault, or ''. @param {State} state @param {Protocol} protocol */
 export const boundOf = (state, protocol) => paramOf(protocol, bounds[state.stop])?.flag ?? '';
 
 /**
- * The request to check every schedule. The schedule's exact durations become upper bounds.
+ * The request to check every schedule. The schedule's exact durations become upper bounds of the faults that it checks.
  * @param {State} state @param {Protocol} protocol @returns {CheckRequest}
  */
 export function checkRequest(state, protocol, timing = state.timing) {
-  let params = { ...state.params };
-  if (boundOf(state, protocol)) params[boundOf(state, protocol)] = state.for;
-  if (state.jump && paramOf(protocol, 'max-jump')) params['max-jump'] = state.jump;
-  if (timing === 'any') params = without(params, protocol.durations.map((d) => d.flag));
+  let params = shownParams(state, protocol);
+  const checks = (/** @type {string} */ kind) => enabledFaults(state, protocol).has(kind);
+  if (boundOf(state, protocol) && checks(state.stop)) params[boundOf(state, protocol)] = state.for;
+  if (state.jump && paramOf(protocol, 'max-jump') && checks('clock-jump')) params['max-jump'] = state.jump;
+  if (timing === 'any') params = withoutTiming(params, protocol);
   return { setup: { protocol: state.protocol, params, faults: state.faults }, timing, properties: state.properties };
 }

@@ -5,35 +5,20 @@
 import { html, useRef } from './vendor/preact.js';
 import { fresh, useQuery } from './hooks.js';
 import { Busy, ErrorNote, OutOfDate, QueryStatus, Verdict, capital } from './parts.js';
+import { useHasPendingChange, useResult } from './results.js';
 
 /** @typedef {ReturnType<typeof useCheck>} CheckState */
-
-/**
- * Like useQuery, but an outdated result stays only while it is about the same lock or spec.
- * @template {keyof Results} Op
- * @param {Backend} backend @param {Op} op @param {{setup: Setup} & Record<string, unknown> | null} body @param {Parameters<typeof useQuery>[3]} [options]
- * @returns {Query<Results[Op]>}
- */
-export function useLockQuery(backend, op, body, options) {
-  const query = useQuery(backend, op, body, options);
-  const asked = body?.setup.source ?? body?.setup.protocol;
-  const lock = useRef(asked);
-  if (fresh(query)) lock.current = asked;
-  const isAboutAnother = body !== null && asked !== lock.current;
-  return isAboutAnother ? { ...query, result: undefined, stale: false } : query;
-}
 
 /**
  * Requests the verdict first. For the verdicts in `explained`, the limit, the repairs and the
  * effect of other faults follow.
  * @param {Backend} backend
  * @param {CheckRequest | null} request
- * @param {boolean} invalid a field holds a value that the request does not reflect
  */
-export function useCheck(backend, request, invalid, explained = ['safe', 'unsafe']) {
-  const query = useLockQuery(backend, 'check', request && { ...request, brief: true }, { wait: 150 });
+export function useCheck(backend, request, explained = ['safe', 'unsafe']) {
+  const query = useResult(backend, 'check', request && { ...request, brief: true }, { wait: 150 });
   const details = useQuery(backend, 'check', explained.includes(fresh(query)?.verdict ?? '') ? { ...request, brief: true, explain: true } : null);
-  return { query, details, result: query.result, stale: query.stale || invalid, current: Boolean(fresh(query)) && !invalid };
+  return { query, details, result: query.result, stale: query.stale, current: Boolean(fresh(query)) };
 }
 
 /** @param {CheckState} check @returns {import('./outcome.js').Evidence} */
@@ -42,10 +27,10 @@ export const evidenceOf = ({ query, details, result, stale }) => ({ result: stal
 /**
  * Chooses between a schedule and the counterexample of the same settings. The counterexample
  * takes the place of a schedule that misses its violation.
- * @param {Query<Run>} schedule @param {CheckState} check @param {boolean} invalid as for useCheck
+ * @param {Query<Run>} schedule @param {CheckState} check
  * @param {boolean} always prefer the counterexample even to a schedule that fails
  */
-export function useShown(schedule, check, invalid, always = false) {
+export function useShown(schedule, check, always = false) {
   const found = check.result?.run;
   const missed = !schedule.result?.violations.some((v) => v.property === found?.violations[0].property);
   // Not every fault of every protocol fits the schedule.
@@ -56,7 +41,7 @@ export function useShown(schedule, check, invalid, always = false) {
   const error = check.query.error ?? (unplayable ? undefined : schedule.error);
   const busy = schedule.busy || check.query.busy; // either answer can replace the run
   if (isFound) return { isFound, missed, unplayable, error, busy, run: found, stale: check.stale };
-  return { isFound, missed, unplayable, error, busy, run: unplayable ? undefined : schedule.result, stale: schedule.stale || invalid };
+  return { isFound, missed, unplayable, error, busy, run: unplayable ? undefined : schedule.result, stale: schedule.stale };
 }
 
 /** @param {{reason: string | false}} props */
@@ -74,32 +59,42 @@ function reveal(id) {
   document.getElementById(id)?.focus();
 }
 
+/** Returns to the verdict after a button below it has changed the settings, and is about to go. */
+export function focusVerdict() {
+  document.getElementById('headline')?.focus({ preventScroll: true });
+  window.scrollTo(0, 0);
+}
+
 /** @param {{check: CheckState}} props */
 function Headline({ check }) {
   const { query, details, result, stale } = check;
   const answer = answerOf(check);
   if (!result || !answer) {
-    return html`<p class="headline"><span class="verdict ${query.error || query.cancelled ? '' : 'checking'}">NOT DECIDED</span>
-      <strong>${query.error || query.cancelled ? 'These settings were not checked' : 'Checking every schedule'}</strong></p>`;
+    return html`<span class="verdict ${query.error || query.cancelled ? '' : 'checking'}">NOT DECIDED</span>
+      <strong>${query.error || query.cancelled ? 'These settings were not checked' : 'Checking every schedule'}</strong>`;
   }
   const safe = result.verdict === 'safe';
   const except = safe && (answer.except || (!answer.exposed && (details.busy ? 'other faults are being checked' : 'this says nothing about other faults')));
-  return html`<p class="headline"><${Verdict} verdict=${result.verdict} />
+  return html`<${Verdict} verdict=${result.verdict} />
       <span><strong>${safe ? answer.clause : capital(answer.clause)}</strong>${except && html`; <span class=${answer.except ? 'except' : 'soft'}>${except}</span>`}</span>
-      ${stale && html`<${OutOfDate} />`}</p>
-    <p class="claim-text">${withCode(answer.sentences.join(' '))}</p>`;
+      ${stale && html`<${OutOfDate} />`}`;
 }
 
 /**
- * error is that of the settings, unless a field shows it. more is the id of the section with the details.
+ * error is that of the settings. more is the id of the section with the details.
  * @param {{check: CheckState, error?: EngineError, more: string, children: unknown}} props
  */
 export function VerdictBar({ check, error, more, children }) {
   const { query, result, stale } = check;
+  const answer = answerOf(check);
+  const isPending = useHasPendingChange(); // then a field shows the error, or it is about earlier settings
   return html`<div class="verdict-bar">
-    <div id="verdict" role="status" class=${stale ? 'stale' : ''}><${Headline} check=${check} /></div>
+    <div id="verdict" role="status" class=${stale ? 'stale' : ''}>
+      <p class="headline" id="headline" tabindex="-1"><${Headline} check=${check} /></p>
+      ${answer && html`<p class="claim-text">${withCode(answer.sentences.join(' '))}</p>`}
+    </div>
     <div class="buttons">${!query.error && html`<${QueryStatus} query=${query} what="Checking" />`}
-      <${ErrorNote} error=${error} />
+      <${ErrorNote} error=${isPending ? undefined : error} />
       ${result && !stale && html`${children}<button class="small" id="why" onClick=${() => reveal(more)}>${result.verdict === 'unsafe' ? 'Repairs' : 'Details'}</button>`}</div>
   </div>`;
 }
