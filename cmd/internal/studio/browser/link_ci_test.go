@@ -33,6 +33,7 @@ func TestLinksWithoutAJobTimeOrADraftKeepTheirVerdict(t *testing.T) {
 	for _, c := range [][2]string{
 		{"protocol=ttl&guard=none&ttl=10s&faults=pause=1&stop=pause&for=9.5s&tab=race", "safe"},
 		{"protocol=row-lease&lock-at-most-for=10s&work=6s&faults=pause=1&stop=pause&for=5s&tab=race", "unsafe"},
+		{"protocol=redisson&faults=pause=1&stop=pause&for=25s&tab=race", "unsafe"}, // its job may take any time
 		{"protocol=zookeeper&job-time=20s&session-timeout=10s&faults=pause=1&stop=pause&for=3s&tab=race", "safe"},
 		{"protocol=terraform&lease-duration=10s&faults=pause=1&stop=pause&for=15s&tab=race", "safe"},
 		{"timing=any&tab=playground&src=" + source, "unsafe"},

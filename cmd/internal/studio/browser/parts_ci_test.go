@@ -45,7 +45,7 @@ func TestClockJumpsAreVisible(t *testing.T) {
 	b.until(`$$(".pane").length === 1 && $$(".row.fault").length === 1`)
 	b.shoot("one-clock-jump")
 
-	b.load("#v=1&protocol=redlock&ttl=10s&job-time=1s&faults=none&stop=none&jump=15s&jumps=3")
+	b.load("#v=1&protocol=redlock&ttl=10s&faults=none&stop=none&jump=15s&jumps=3")
 	b.says(".timeline .jump", "3 jumps")
 	b.shoot("three-clock-jumps")
 }

@@ -142,7 +142,7 @@ func TestAnInvalidLeaseIsReportedOnce(t *testing.T) {
 func TestVerdictsExplainThemselves(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
-	b.says("#advice", "a pause under 9s is safe")
+	b.says("#advice", "a pause under 10s is safe")
 	b.click(`#repairs [data-flags="--guard reject-lower"]`)
 	b.verdict("safe")
 	b.says("#checked", "no-stale-write")
@@ -220,7 +220,7 @@ func TestAnotherProtocolGetsTheSameQuestion(t *testing.T) {
 
 	b.click(`[name="guard"][value="reject-lower"]`)
 	b.chooseLock("etcd")
-	b.says(".command", "etcd --guard reject-lower --job-time 1s --max-pause 14s --ttl 9s")
+	b.says(".command", "etcd --guard reject-lower --max-pause 14s --ttl 9s")
 	b.verdict("safe")
 
 	b.chooseLock("k8s-lease")
@@ -234,7 +234,7 @@ func TestPanesWithOneVerdictHaveOneColour(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inProgram(), "", usual)
 	b.verdict("unsafe")
-	b.write("#for-text", "8")
+	b.write("#for-text", "9")
 	b.verdict("safe")
 	b.says("#verdict", "outside this check")
 	b.until(`$(".selected.pane").dataset.outcome === "good" && $(".other.pane").dataset.outcome === "good" && !$(".other .scope .except")`)

@@ -28,7 +28,7 @@ func TestRaceChangesNothingInSilence(t *testing.T) {
 	b.write("#for-text", "1m30s")
 	b.chooseLock("node-redlock")
 	b.chooseLock("ttl")
-	b.says(".command", "ttl --job-time 1s --max-delay 1m30s --ttl 10s --faults delay=1 --timing bounded")
+	b.says(".command", "ttl --job-time 0s --max-delay 1m30s --ttl 10s --faults delay=1 --timing bounded")
 	b.until(`!$("#extras")`)
 
 	// This lock is about another fault, so it brings its own check.
@@ -80,13 +80,13 @@ func TestRedlockSurvivesAShortJump(t *testing.T) {
 }
 
 func TestTheJobTimeHasAVisibleValue(t *testing.T) {
-	for _, c := range []struct{ link, other string }{
-		{"protocol=ttl&ttl=10s&faults=pause=1&stop=pause&for=5s&tab=race", "shedlock-jdbc"},
-		{"protocol=redlock&ttl=10s&nodes=3&faults=clock-jump=1&stop=none&jump=2s&tab=redlock", "redsync"},
+	for _, c := range []struct{ link, assumed, other string }{
+		{"protocol=ttl&ttl=10s&faults=pause=1&stop=pause&for=5s&tab=race", "0s", "shedlock-jdbc"},
+		{"protocol=redlock&ttl=10s&nodes=3&faults=clock-jump=1&stop=none&jump=2s&tab=redlock", "5s", "redsync"},
 	} {
 		b := open(t, inProgram(), "#v=1&"+c.link, usual)
 		b.verdict("safe")
-		b.until(`$("#job-text").value === "0s"`) // for which the link was SAFE before it had a job time
+		b.until(fmt.Sprintf(`$("#job-text").value === %q`, c.assumed))
 		b.write("#job-text", "9s")
 		b.verdict("unsafe")
 		b.until(settled)

@@ -67,7 +67,7 @@ interface Breaks { breaks: Break[]; tried: number; undecided: number }
 interface Tolerances { figures: { label: string; texts: string[] }[]; command: string }
 interface Explanation { fault_sets?: { minimal?: { faults: Record<string, number | null> }[] } }
 interface Diagnostic { from: number; to: number; line: number; severity: 'error' | 'warning'; message: string }
-interface Inspection { diagnostics: Diagnostic[]; protocol?: Protocol; inactive: string[]; implied?: Params }
+interface Inspection { diagnostics: Diagnostic[]; protocol?: Protocol; inactive: string[]; jobTime?: string; implied?: Params }
 interface Language { name: string; isGeneric?: boolean }
 interface Recipe { file: string; for: string; warning?: string }
 interface TextFile { name: string; type: string; text: string }
@@ -113,6 +113,8 @@ interface State {
   isBorrowed: boolean;
   /** Of the lease and the job time, those that do nothing for the lock; null if the tab has no controls for them. A link does not hold it. */
   inactive: string[] | null;
+  /** The job time of the lock if none is given; empty for any length. A link does not hold it. */
+  assumedJob: string;
   /** What else changed with the setting that the user changed last. A link does not hold it. */
   note: { name: string; text: string } | null;
 }

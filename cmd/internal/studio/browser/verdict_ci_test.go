@@ -19,7 +19,7 @@ const watchGreen = `window.isGreen = () => $$("main .verdict, main .pane *, main
 });
 new MutationObserver(() => { window.sawGreen ||= isGreen(); }).observe(document, { subtree: true, childList: true, attributes: true });`
 
-// isUnsafe asks the command line. It exits with 3 if a SAFE needs the job time, which the page would show as 0s.
+// isUnsafe asks the command line. It exits with 3 if a SAFE needs the job time, which the page shows.
 func isUnsafe(t *testing.T, args string) bool {
 	t.Helper()
 	output, err := exec.Command(program, strings.Fields("check --quiet --timing bounded "+args)...).CombinedOutput()

@@ -84,6 +84,26 @@ func TestAnInspectionNamesWhatTheLeaseTurnsOn(t *testing.T) {
 	}
 }
 
+// A job time that the page filled in for a lock that renews would hide the pause just before a renewal.
+func TestAnInspectionHasAJobTimeOnlyWhereCheckAssumesOne(t *testing.T) {
+	for _, c := range []struct {
+		protocol, params, jobTime string
+		isInactive                bool
+	}{
+		{"ttl", "", "0s", false},
+		{"shedlock-jdbc", "", "0s", false},
+		{"redlock", "ttl=10s", "5s", false},
+		{"redisson", "", "", false},
+		{"redisson", "renewal=off", "0s", false},
+		{"zookeeper", "", "", true},
+	} {
+		found := askFor[Inspection](t, OpInspect, CheckRequest{Setup: Setup{Protocol: c.protocol, Params: paramsOf(c.params)}, Timing: "bounded"})
+		if found.JobTime != c.jobTime || slices.Contains(found.Inactive, "job-time") != c.isInactive {
+			t.Errorf("%+v: got %+v", c, found)
+		}
+	}
+}
+
 func TestAPauseThatIsShorterThanTheLeaseHasAReason(t *testing.T) {
 	for _, c := range []struct{ protocol, params, want string }{
 		{"zookeeper", "session-timeout=10s max-pause=8s", "A's pause is shorter than the lease of 10 s, but it begins just before a renewal, with only 8 s left."},

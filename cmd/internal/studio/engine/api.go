@@ -242,6 +242,8 @@ type Inspection struct {
 	Protocol    *Protocol    `json:"protocol,omitempty"` // of a source without errors
 	Inactive    []string     `json:"inactive"`           // a library protocol's flags that have no effect
 
+	// JobTime is the length of the job in a timed check, or empty if the job may take any time.
+	JobTime string `json:"jobTime,omitempty"`
 	// Implied holds the parameters that other settings have turned on.
 	Implied map[string]string `json:"implied,omitempty"`
 }

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"unicode/utf16"
 
 	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -30,11 +32,25 @@ func (e *Engine) inspect(r *CheckRequest) (*Inspection, error) {
 	}
 
 	result.Inactive = append(result.Inactive, slices.Concat(p.UnusedFlags(), p.Target.Entry.Omit)...)
+	if length := p.JobTime(); length != nil {
+		result.JobTime = murphi.TimeSpan.Text(length)
+	} else if e.ignoresJobTime(*r) {
+		result.Inactive = append(result.Inactive, request.JobTimeFlag)
+	}
 	result.Implied = map[string]string{}
 	for _, feature := range p.ImpliedFeatures() {
 		result.Implied[feature.Flag] = feature.Value
 	}
 	return result, nil
+}
+
+// ignoresJobTime reports whether a job time would have no effect on a check. Only a plan with one can tell.
+func (e *Engine) ignoresJobTime(r CheckRequest) bool {
+	params := map[string]string{request.JobTimeFlag: "1s"}
+	maps.Copy(params, r.Setup.Params)
+	r.Setup.Params = params
+	p, err := e.plan(&r)
+	return err != nil || slices.Contains(p.UnusedFlags(), request.JobTimeFlag)
 }
 
 // locate places diagnostics in the editor's text. One from an included part goes to

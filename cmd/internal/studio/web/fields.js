@@ -5,7 +5,7 @@ import { html, useLayoutEffect, useRef, useState } from './vendor/preact.js';
 import { labelOf } from './labels.js';
 import { Choice, onValue, sentence } from './parts.js';
 import { usePendingChange } from './results.js';
-import { enabledFaults, isOffered, jobTime, jobTimeOf, paramOf, problemOf, valueOf, work } from './state.js';
+import { enabledFaults, isOffered, jobTime, jobTimeOf, problemOf, valueOf, work } from './state.js';
 import { durationOf, secondsOf, spaced, withUnit } from './time.js';
 
 /** The engine's error about one of the flags. @param {(EngineError | undefined)[]} errors @param {string[]} flags */
@@ -57,9 +57,9 @@ export function Duration({ id, label, reach = 0, ...field }) {
  * @param {{state: State, protocol: Protocol, errors: (EngineError | undefined)[], onChange: (value: string) => void}} props
  */
 export function JobTime({ state, protocol, errors, onChange }) {
-  const meaningOfEmpty = !paramOf(protocol, work) ? 'any' : state.params[work] && 'by Work';
+  const meaningOfEmpty = state.assumedJob ? state.params[work] && 'by Work' : 'any';
   return isOffered(state, jobTime) && html`<div class="field"><label for="job-text">Job time</label>
-    <${TextBox} key=${protocol.name} id="job-text" param=${{ kind: 'time' }} placeholder=${meaningOfEmpty} value=${jobTimeOf(state, protocol)}
+    <${TextBox} key=${protocol.name} id="job-text" param=${{ kind: 'time' }} placeholder=${meaningOfEmpty} value=${jobTimeOf(state)}
       error=${errorAt(errors, jobTime)} onChange=${onChange} />
     <p class="hint">From acquiring to the last write.</p>
   </div>`;

@@ -1,22 +1,23 @@
 // @ts-check
-// Asks the engine whether the lease and the job time do anything for a lock.
+// Asks the engine whether the lease and the job time do anything for a lock, and which job it assumes.
 
 import { useQuery } from './hooks.js';
 import { usePendingChange } from './results.js';
-import { jobTime, only, paramOf } from './state.js';
+import { jobTime, paramOf, without } from './state.js';
 
 /**
- * Returns the state of a tab that has controls for the lease and the job time, with `inactive` set.
+ * Returns the state of a tab that has controls for the lease and the job time, with `inactive` and `assumedJob` set.
  * @param {Backend} backend @param {State} state @param {Protocol} protocol @returns {State}
  */
 export function useOfferedControls(backend, state, protocol) {
-  // Any values will do for the two, and with fixed ones a moving slider sends no request.
-  const samples = Object.entries({ [protocol.lease]: paramOf(protocol, protocol.lease)?.default, [jobTime]: '1s' }).filter(([flag]) => paramOf(protocol, flag));
-  const params = { ...only(state.params, protocol.params.map((p) => p.flag)), ...Object.fromEntries(samples) };
+  // The assumed job may follow from the lease. All faults count, so that no control comes and goes with them.
+  const lease = paramOf(protocol, protocol.lease);
+  const params = { ...(lease && { [lease.flag]: lease.default }), ...without(state.params, [jobTime]) };
   const request = { setup: { protocol: protocol.name, params, faults: 'all' }, timing: 'bounded' };
-  const query = useQuery(backend, 'inspect', samples.length > 0 ? request : null, { live: true });
+  const query = useQuery(backend, 'inspect', protocol.durations.length > 0 ? request : null, { live: true });
   usePendingChange(query.busy);
 
-  const unused = query.error ? [] : query.result?.inactive ?? []; // the check reports the error
-  return { ...state, inactive: [protocol.lease, jobTime].filter((flag) => !paramOf(protocol, flag) || unused.includes(flag)) };
+  // The check reports an error itself, and meanwhile the controls stay.
+  const inactive = [protocol.lease, jobTime].filter((flag) => !paramOf(protocol, flag) || query.result?.inactive.includes(flag));
+  return { ...state, inactive, assumedJob: query.error ? '' : query.result?.jobTime ?? '' };
 }

@@ -111,14 +111,11 @@ export function withParams(state, catalog, change) {
 }
 
 /**
- * The job time that its field shows. A lock with a work time has a job of 0s by default. The field
- * is empty if the job may take any time, or if a link gives the work time instead.
- * @param {State} state @param {Protocol} protocol
+ * The job time that its field shows. It is empty if the job may take any time, as under a lease
+ * that is renewed, or if a link gives the work time instead.
+ * @param {State} state
  */
-export function jobTimeOf({ params }, protocol) {
-  const hasDefault = paramOf(protocol, work) && !params[work];
-  return params[jobTime] ?? (hasDefault ? '0s' : '');
-}
+export const jobTimeOf = ({ params, assumedJob }) => params[jobTime] ?? (params[work] ? '' : assumedJob);
 
 /** Reports whether the tab has a control for the lease or the job time. @param {State} state @param {string} flag */
 export const isOffered = ({ inactive }, flag) => inactive?.includes(flag) === false;
@@ -129,7 +126,7 @@ export const isOffered = ({ inactive }, flag) => inactive?.includes(flag) === fa
  * @param {State} state @param {Protocol} protocol @returns {Params}
  */
 function shownParams(state, protocol) {
-  const shown = Object.entries({ [protocol.lease]: valueOf(state, protocol, protocol.lease), [jobTime]: jobTimeOf(state, protocol) });
+  const shown = Object.entries({ [protocol.lease]: valueOf(state, protocol, protocol.lease), [jobTime]: jobTimeOf(state) });
   const given = shown.filter(([flag, value]) => value && isOffered(state, flag));
   return { ...without(state.params, state.inactive ?? []), ...Object.fromEntries(given) };
 }
@@ -142,7 +139,7 @@ export const withJobTime = (state, length) => ({
 /** @type {State} */
 const blank = {
   tab: 'race', protocol: '', params: {}, faults: '', properties: [], timing: 'bounded', stop: 'none', for: '15s',
-  jump: '', jumps: 0, show: 'schedule', compare: true, lesson: '', step: null, note: null, inactive: null,
+  jump: '', jumps: 0, show: 'schedule', compare: true, lesson: '', step: null, note: null, inactive: null, assumedJob: '',
   source: '', draft: '', checked: false, language: '', file: '', fence: true, isBorrowed: false,
 };
 
