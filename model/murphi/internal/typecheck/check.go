@@ -39,6 +39,8 @@ func Check(m *syntax.Model, opt Options, r *diag.Reporter) *Info {
 		overridden: map[string]bool{},
 		counts:     map[string]int{},
 		aliasSize:  map[*syntax.AliasDecl]int{},
+
+		missingByName: map[string]*missingName{},
 	}
 	// Drop earlier results, so that a model can be checked again.
 	*m = syntax.Model{Sources: m.Sources, Head: m.Head, Items: m.Items, Numbers: 1}
@@ -48,9 +50,7 @@ func Check(m *syntax.Model, opt Options, r *diag.Reporter) *Info {
 	c.constOverridesUsed()
 	c.requireStartState()
 	c.annotations()
-	if c.partErrors.Failed() { // most other errors follow from these
-		r.Diagnostics = c.partErrors.Diagnostics
-	}
+	c.reportCauses()
 	if !c.Failed() {
 		c.limits()
 	}
@@ -74,8 +74,8 @@ type checker struct {
 
 	rulesByName map[string][]*syntax.Rule // for annotations, which are checked after all rules
 
-	lacked     []string      // the names that library parts need in vain
-	partErrors diag.Reporter // about those
+	missing       []*missingName // in the order of their first uses
+	missingByName map[string]*missingName
 }
 
 // items checks items in order; a name is visible from its declaration on. The

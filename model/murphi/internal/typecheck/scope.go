@@ -104,9 +104,7 @@ func (c *checker) isRulesetParam(q *syntax.Quantifier) bool {
 // unknown reports a use of a name that is not declared, or not as what is
 // wanted ("value", "type" or "function").
 func (c *checker) unknown(at syntax.Node, name, wanted string) {
-	if c.inLibrary(at) {
-		c.lacksForPart(at, name, wanted)
-	}
+	defer c.noteMissing(at, name, wanted)
 	if n := c.lookup(name); n != nil {
 		c.Errorf(at, "name", "", "%s is %s, not a %s", name, c.describe(n), wanted)
 		return

@@ -51,3 +51,18 @@ func TestAMistakeInTheUsersOwnPartIsReportedThere(t *testing.T) {
 		t.Errorf("got %v", diags.Err())
 	}
 }
+
+// A model may have a copy of the observer in its own text.
+func TestANameThatIsMissingInManyPlacesIsOneError(t *testing.T) {
+	const uses = "\nvar seen: array [client] of boolean;\nvar holder: client;\nstartstate begin seen[holder] := true; end;"
+	for declaration, want := range map[string]string{
+		"type clinet: 0..1;":                  "m.murphi:1:6: error: the model uses the type client, but does not declare it (if clinet is meant, rename it to client)",
+		"type clients: 0..1; var x: clients;": "m.murphi:2:18: error: unknown type client (did you mean clients?)",
+		"":                                    "m.murphi:2:18: error: unknown type client",
+	} {
+		m, _ := Load(fstest.MapFS{"m.murphi": {Data: []byte(declaration + uses)}}, "m.murphi")
+		if diags := Check(m, CheckOptions{}); len(diags) != 1 || diags[0].String() != want {
+			t.Errorf("%s: got %v\nwant %s", declaration, diags.Err(), want)
+		}
+	}
+}
