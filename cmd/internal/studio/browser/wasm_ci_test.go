@@ -69,6 +69,7 @@ func TestTheWebAssemblyEngineAgreesWithTheProgram(t *testing.T) {
 
 	t.Run("its command check, on the exported site", func(t *testing.T) {
 		b := open(t, inBrowser(), "", usual)
+		b.offline(false) // the test itself reads the catalogue
 		for _, lock := range []string{"ttl", "object-store"} {
 			b.chooseLock(lock)
 			b.aroundTheLease(t, "#for-text")

@@ -9,7 +9,7 @@ import (
 )
 
 // editsFor returns the edits that make a repair's values the defaults of a playground's text. It returns nil
-// if the text does not declare them all, as with a parameter of a library part.
+// if the text does not have a value for each, as with a parameter of a library part.
 func (e *Engine) editsFor(req *CheckRequest, repair map[string]string) (edits []Edit) {
 	repaired := *req
 	repaired.Setup.Params = map[string]string{}
@@ -31,8 +31,9 @@ func (e *Engine) editsFor(req *CheckRequest, repair map[string]string) (edits []
 		declared[param.Flag] = replacement{param.Const.Value.Place(), syntax.PrintExpr(param.Const.Value)}
 	}
 	for _, duration := range murphi.Durations(p.Target.Peek()) {
-		if !duration.Ann.Optional() { // only a flag can give it a value
-			declared[duration.Flag] = replacement{duration.Ann.Default.Place(), repair[duration.Flag]}
+		// A formula states how durations relate, and only a flag can set an optional one.
+		if value := duration.Ann.Default; syntax.IsBoundLiteral(value.String()) {
+			declared[duration.Flag] = replacement{value.Place(), repair[duration.Flag]}
 		}
 	}
 

@@ -31,7 +31,8 @@ func TestAnAppliedRepairMakesTheTextSafe(t *testing.T) {
 func TestEditsSpellValuesAsTheLanguageDoes(t *testing.T) {
 	const text = `-- 🔒 é
 --! duration TTL 30s "lease"
---! duration RENEW (TTL + 1s)/3 "interval" implies renewal=true
+--! duration RENEW 10s "interval" implies renewal=true
+--! duration GRACE (TTL + 1s)/3 "formula"
 --! duration LIMIT never "optional"
 type guard_t: enum { none, reject_lower, checked_ };
 const
@@ -44,7 +45,8 @@ var x: boolean; startstate x := false; end; rule begin x := !x; end;
 		"guard=reject-lower n=3": {"GUARD: none", "GUARD: reject_lower", "N: 1", "N: 3"},
 		"guard=checked":          {"GUARD: none", "GUARD: checked_"},
 		"ttl=1m":                 {"TTL 30s", "TTL 1m"},
-		"renew=5s":               {"(TTL + 1s)/3", "5s", "RENEWAL: false", "RENEWAL: true"},
+		"renew=5s":               {"RENEW 10s", "RENEW 5s", "RENEWAL: false", "RENEWAL: true"},
+		"grace=5s":               nil,
 		"limit=5s":               nil,
 	} {
 		edits := new(Engine).editsFor(&CheckRequest{Setup: Setup{Source: text}}, paramsOf(repair))

@@ -51,7 +51,7 @@ func TestExportsHoldTheVerdictAndTheRunOnScreen(t *testing.T) {
 		{"a schedule beside an untimed SAFE", "safe", "", ExportRequest{Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}, Timing: "any", Run: paused("ttl-fencing")}},
 		{"an example", "safe", "", ExportRequest{Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}, Timing: "any", Example: true}},
 		{"a schedule that fails", "unsafe", "its own counterexample", ExportRequest{Setup: setup("ttl", "pause=1"), Timing: "bounded", Run: paused("ttl")}},
-		{"a schedule outside a SAFE", "safe", "leaves out its fault", ExportRequest{Setup: setup("ttl", "none"), Timing: "bounded", Run: paused("ttl")}},
+		{"a schedule outside a SAFE", "safe", "leaves out its fault", ExportRequest{Setup: Setup{Protocol: "ttl", Params: paramsOf("ttl=10s job-time=0s"), Faults: "none"}, Timing: "bounded", Run: paused("ttl")}},
 		{"a paced counterexample", "unsafe", "", ExportRequest{Setup: setup("ttl", "pause=1"), Timing: "bounded"}},
 	}
 	// Each format repeats the check with its advice, which takes longest for a fenced lock.

@@ -32,10 +32,13 @@ func TestDiagnosticsPointAtTheText(t *testing.T) {
 }
 
 func TestAMisspeltNameOfTheObserverIsOneErrorAtItsLine(t *testing.T) {
-	text := strings.Replace(specs.Starter, "client: scalarset", "clinet: scalarset", 1)
-	found := inspectSource(t, text).Diagnostics
-	if len(found) != 1 || !strings.HasPrefix(text[found[0].From:], "clinet") || !strings.Contains(found[0].Message, "needs the type client") {
-		t.Errorf("got %+v", found)
+	including := askFor[Catalog](t, OpCatalog, nil).Starter
+	for _, starter := range []string{including, specs.Starter} {
+		text := strings.Replace(starter, "client: scalarset", "clinet: scalarset", 1)
+		found := inspectSource(t, text).Diagnostics
+		if len(found) != 1 || !strings.HasPrefix(text[found[0].From:], "clinet") || !strings.Contains(found[0].Message, "the type client") {
+			t.Errorf("got %+v", found)
+		}
 	}
 }
 

@@ -85,8 +85,8 @@ func TestRenamedTTLHasTheSameResult(t *testing.T) {
 		return c
 	}
 	for pause, verdict := range map[string]string{"5s": "safe", "45s": "unsafe"} {
-		want := check(Setup{Protocol: "ttl", Params: paramsOf("max-pause=" + pause)})
-		got := check(Setup{Source: renamed(t, "ttl", "my_"), Params: paramsOf("my-max-pause=" + pause)})
+		want := check(Setup{Protocol: "ttl", Params: paramsOf("job-time=0s max-pause=" + pause)})
+		got := check(Setup{Source: renamed(t, "ttl", "my_"), Params: paramsOf("my-work=0s my-max-pause=" + pause)})
 		if got.Verdict != verdict || want.Verdict != verdict {
 			t.Fatalf("%s: %s, and renamed %s", pause, want.Verdict, got.Verdict)
 		}
