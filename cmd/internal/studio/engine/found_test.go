@@ -46,7 +46,7 @@ func TestCounterexamplesHaveViews(t *testing.T) {
 		{"zkqueue", "max-pause=50s", "pause=1", true, "no-stale-write", statusBroken},
 		{"etcd", "", "pause=1", false, "no-stale-write", statusBroken},
 		{"chubby", "renewal=checked", "pause=1", false, "no-stale-write", statusBroken},
-		{"redlock", "nodes=3", "clock-jump=2", true, "grant-exclusion", ""},
+		{"redlock", "nodes=3 clients=2", "clock-jump=2", true, "grant-exclusion", ""},
 		{"redlock", "nodes=3 max-pause=10s", "pause=1", true, "no-stale-write", statusBroken},
 	} {
 		t.Run(q.spec+" "+q.params+" "+q.property, func(t *testing.T) {
