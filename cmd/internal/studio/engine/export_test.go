@@ -79,6 +79,9 @@ func TestExportsHoldTheVerdictAndTheRunOnScreen(t *testing.T) {
 				}
 			}
 
+			if !effort.Includes(t, effort.Standard) { // the other formats
+				return
+			}
 			var result struct {
 				Verdict string
 				Run     json.RawMessage
