@@ -3,6 +3,8 @@ package verdict
 import (
 	"cmp"
 
+	"lockcheck/checker/plan"
+
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -19,9 +21,9 @@ type Cell struct {
 	Faults  string           // as the table names them
 	Request request.Request  // of its own check
 	Result  *report.Compared // of that check; [Pursue] updates it
-	Lock    Lock
-	Subsets []*Cell // those whose runs are all runs of this one; they precede it
-	Stored  Stored  // zero unless the baseline to compare with has the cell
+	Target  *plan.Target     // nil for a Go model
+	Subsets []*Cell          // those whose runs are all runs of this one; they precede it
+	Stored  Stored           // zero unless the baseline to compare with has the cell
 	// Unmodelled says which of the user's settings the lock lacks, if one of them only changes when a lease ends.
 	Unmodelled string
 
@@ -52,26 +54,6 @@ type Demand struct {
 	Stores      bool  // there is no baseline to compare with
 	TimedTable  bool  // the user asked for timed checks, even if this lock has no durations
 	GivenStates int64 // the user's limit, or 0
-}
-
-// A Lock is the model of a cell. None of its methods searches.
-type Lock interface {
-	// HasSeverity reports whether the order of the properties says how severe this one is.
-	HasSeverity(property string) bool
-	// HasFault reports whether the model has rules for a kind of fault.
-	HasFault(kind string) bool
-	// Plan returns a variant of the cell, or nil if the model refuses the request.
-	Plan(request.Request) Variant
-}
-
-// A Variant is a planned request for the model of a cell.
-type Variant interface {
-	// Request is the request as it was resolved.
-	Request() request.Request
-	// ForAllDurations is as in [Engine].
-	ForAllDurations() Variant
-	// Coverage says for which durations a report of this check holds.
-	Coverage(*report.Report) report.Coverage
 }
 
 // A FollowUp is a further check of a cell's model. The table runs it, so that it shares the cells' programs,
@@ -137,4 +119,17 @@ func whyEnded(result *report.Compared) string {
 		return report.LimitText(result.Report.Result.Limit)
 	}
 	return cmp.Or(result.TokenFault, result.Skipped, "the search ended early")
+}
+
+// planFor plans another request for the cell's model. It returns nil if the model refuses that, and for a
+// Go model, whose further searches are only those of its own request.
+func (c *Cell) planFor(req request.Request) *plan.Plan {
+	if c.Target == nil {
+		return nil
+	}
+	p, err := Plan(c.Target, req)
+	if err != nil {
+		return nil
+	}
+	return p
 }

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -12,7 +13,8 @@ import (
 // --drift, for example, still covers that flag if it withstands pauses of any number and length: its lease
 // can then end at any step, which is all that drift could cause.
 func (c *Cell) searchAnyLease() []FollowUp {
-	if c.Result.Report == nil || c.Unmodelled == "" || !c.Lock.HasFault("pause") {
+	canPause := c.Target != nil && slices.Contains(c.Target.Peek().FaultKinds(), "pause")
+	if c.Result.Report == nil || c.Unmodelled == "" || !canPause {
 		return nil
 	}
 
@@ -36,8 +38,8 @@ func (c *Cell) searchAnyLease() []FollowUp {
 			return
 		}
 
-		plan := c.Lock.Plan(req)
-		c.CoversAnyLease = plan != nil && plan.Coverage(paused.Report) >= report.AnyLease
+		p := c.planFor(req)
+		c.CoversAnyLease = p != nil && p.Coverage(paused.Report) >= report.AnyLease
 	})
 }
 

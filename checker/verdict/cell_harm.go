@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"lockcheck/checker/plan"
+	"lockcheck/model/murphi/syntax"
+
 	"lockcheck/checker"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
@@ -43,7 +46,7 @@ func (c *Cell) harms(decision checker.Decision) (names []string) {
 		}
 
 		gateNeedsIt := gateMayPass && result.Report.GuardsData(property)
-		mostSevere := i == 0 && (property.Kind == "invariant" || c.Lock.HasSeverity(property.Name))
+		mostSevere := i == 0 && (property.Kind == "invariant" || HasSeverity(c.Target, property.Name))
 		if aboutData || gateNeedsIt || mostSevere {
 			names = append(names, property.Name)
 		}
@@ -105,7 +108,7 @@ func (c *Cell) searchHarmUntimed() []FollowUp {
 	if !needed || !own.Timed {
 		return nil
 	}
-	timed := c.Lock.Plan(own)
+	timed := c.planFor(own)
 	if timed == nil { // the timed search reports why
 		return nil
 	}
@@ -114,9 +117,9 @@ func (c *Cell) searchHarmUntimed() []FollowUp {
 		return nil
 	}
 
-	req := untimed.Request()
+	req := untimed.Request
 	req.Limits = own.Limits
-	req.AnyClients = timed.Request().AnyClients
+	req.AnyClients = timed.Request.AnyClients
 	return c.followUp(req, func(result *report.Compared) { c.addEvidence(result, report.MoreRuns) })
 }
 
@@ -183,4 +186,18 @@ func (c *Cell) addEvidence(related *report.Compared, runs report.Runs) {
 	c.Result.Report = new(*own) // a copy, because other cells may share the original
 	c.Result.Report.Result = decided
 	c.Result.Restore = nil
+}
+
+// HasSeverity reports whether the order of a model's properties says how severe this one is. A nil target
+// stands for a Go model, which declares them in that order.
+func HasSeverity(t *plan.Target, property string) (found bool) {
+	if t == nil {
+		return true
+	}
+	syntax.InspectRules(t.Peek().Items, nil, func(rule *syntax.Rule, _ []*syntax.Quantifier) {
+		if rule.Name == property && rule.Ann.Severity > 0 {
+			found = true
+		}
+	})
+	return found
 }

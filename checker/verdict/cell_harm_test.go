@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -115,21 +116,22 @@ func TestHarmThatStaysUndecidedKeepsAGateOpen(t *testing.T) {
 }
 
 func TestUntimedSearchCanOnlyRuleOutTheHarmOfATimedCell(t *testing.T) {
+	fenced := library(t, "ttl-fencing")
 	for name, tt := range map[string]struct {
-		lock         fakeLock
+		lock         *plan.Target
 		pause        string
 		own, untimed *report.Compared // untimed is nil if there is no such search
 		want         checker.Decision
 	}{
-		"safe for all durations": {fakeLock{}, "5s", undecidedHarm(), resultOf(holds(staleWrite)), checker.Holds},
-		"lost with others":       {fakeLock{}, "5s", undecidedHarm(), resultOf(violated(staleWrite)), checker.Undecided},
-		"an untimed cell":        {fakeLock{}, "", undecidedHarm(), nil, checker.Undecided},
-		"its timers matter":      {fakeLock{timersCount: true}, "5s", undecidedHarm(), nil, checker.Undecided},
-		"it cannot be planned":   {fakeLock{refuses: true}, "5s", undecidedHarm(), nil, checker.Undecided},
-		"nothing to decide":      {fakeLock{}, "5s", lostData(), nil, checker.Violated},
+		"safe for all durations": {fenced, "5s", undecidedHarm(), resultOf(holds(staleWrite)), checker.Holds},
+		"lost with others":       {fenced, "5s", undecidedHarm(), resultOf(violated(staleWrite)), checker.Undecided},
+		"an untimed cell":        {fenced, "", undecidedHarm(), nil, checker.Undecided},
+		"its timers matter":      {library(t, "ttl"), "5s", undecidedHarm(), nil, checker.Undecided},
+		"it cannot be planned":   {modelWith("crash"), "5s", undecidedHarm(), nil, checker.Undecided},
+		"nothing to decide":      {fenced, "5s", lostData(), nil, checker.Violated},
 	} {
 		c := cellOf("pause", tt.own)
-		c.Lock = tt.lock
+		c.Target = tt.lock
 		c.Request = request.Request{Faults: "pause", Pause: tt.pause, Timed: tt.pause != ""}
 		searches := c.searchHarmUntimed()
 		if (len(searches) == 1) != (tt.untimed != nil) {

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/model/murphi"
 )
 
 // The tests of cells build results by hand, so that a decision is tested without a search.
@@ -78,62 +78,29 @@ func inZones(result *report.Compared) *report.Compared {
 	return result
 }
 
-// fakeLock is a [Lock], and each of its variants.
-type fakeLock struct {
-	request     request.Request
-	faults      []murphi.FaultBudget
-	refuses     bool
-	timersCount bool // it has no untimed check for all durations
-	coverage    report.Coverage
-}
-
-// tooLate is the length of the runs that miss a deadline of a fakeLock.
-const tooLate = 2
-
-func (fakeLock) HasSeverity(property string) bool          { return property == "ranked" }
-func (l fakeLock) Request() request.Request                { return l.request }
-func (l fakeLock) Faults() []murphi.FaultBudget            { return l.faults }
-func (fakeLock) Replays(p *checker.PropertyResult) bool    { return p.Depth != tooLate }
-func (l fakeLock) Coverage(*report.Report) report.Coverage { return l.coverage }
-
-func (l fakeLock) HasFault(kind string) bool {
-	return slices.ContainsFunc(l.faults, func(f murphi.FaultBudget) bool { return f.Kind == kind })
-}
-
-func (l fakeLock) Plan(req request.Request) Variant {
-	if l.refuses {
-		return nil
+// modelWith returns a model with these kinds of fault. Only its property "ranked" has a severity.
+func modelWith(faults ...string) *plan.Target {
+	text := "var n: 0..1;\nstartstate begin n := 0; end;\n"
+	for _, kind := range faults {
+		text += "--! fault " + kind + "\nrule \"" + kind + "\" n = 0 ==> begin n := 1; end;\n"
 	}
-	l.request = req
-	return l
-}
-
-func (l fakeLock) ForAllDurations() Variant {
-	if l.timersCount {
-		return nil
-	}
-	return fakeLock{request: request.Request{Properties: l.request.Properties}}
-}
-
-func lockWith(kinds ...string) (l fakeLock) {
-	for _, kind := range kinds {
-		l.faults = append(l.faults, murphi.FaultBudget{Kind: kind, Max: murphi.Unbounded})
-	}
-	return l
+	text += "invariant \"" + staleWrite + "\" n < 2;\n--! severity 1\ninvariant \"ranked\" n >= 0;\n"
+	return plan.FromText("cell.murphi", text)
 }
 
 // cellOf returns a cell whose harm is wanted.
 func cellOf(faults string, result *report.Compared, subsets ...*Cell) *Cell {
 	result.Name = faults
 	result.Command = "--faults " + faults
-	c := &Cell{Demand: Demand{Extent: WorstHarm}, Faults: faults, Result: result, Lock: fakeLock{}, Subsets: subsets}
+	c := &Cell{Demand: Demand{Extent: WorstHarm}, Faults: faults, Result: result, Target: modelWith("pause"), Subsets: subsets}
 	return c
 }
 
 func TestEachStageSeesTheResultsOfTheOneBefore(t *testing.T) {
 	for want, untimed := range map[int]*report.Compared{1: resultOf(holds(staleWrite)), 2: incompleteResult()} {
 		c := cellOf("pause", undecidedHarm())
-		c.Request.Timed = true
+		c.Target = library(t, "ttl-fencing")
+		c.Request = request.Request{Faults: "pause", Pause: "5s", Timed: true}
 		answers := []*report.Compared{untimed, resultOf(holds(staleWrite))}
 		wasSettled, ran := c.IsSettled(), 0
 		err := Pursue([]*Cell{c}, func(searches []FollowUp) error {
@@ -180,29 +147,31 @@ func TestWhyASearchEnded(t *testing.T) {
 
 func TestPausesOfAnyLengthCoverAnyLease(t *testing.T) {
 	const drift = "--drift 1% is not modelled"
-	pauses := lockWith("pause", "crash")
-	pauses.coverage = report.AnyLease
+	pauses := modelWith("pause", "crash")
+	neverPaused := safeResult()
+	neverPaused.Report.Qualifier.Mark = "?"
 	ofBaseline := incompleteResult()
 	ofBaseline.Wanted.Baseline = true
 	for name, tt := range map[string]struct {
-		lock        fakeLock
+		lock        *plan.Target
 		unmodelled  string
 		own, paused *report.Compared // paused is nil if there is no such search
 		covers      bool
 	}{
 		"it withstands them":  {pauses, drift, safeResult(), safeResult(), true},
 		"its data does":       {pauses, drift, lesserHarm(), resultOf(holds(staleWrite)), true},
-		"none of them occurs": {lockWith("pause"), drift, safeResult(), safeResult(), false},
+		"none of them occurs": {pauses, drift, safeResult(), neverPaused, false},
 		"they break it":       {pauses, drift, safeResult(), lostData(), false},
 		"they are undecided":  {pauses, drift, safeResult(), incompleteResult(), false},
 		"so in a baseline":    {pauses, drift, safeResult(), ofBaseline, false},
 		"it claims nothing":   {pauses, drift, lostData(), nil, false},
 		"it lacks no setting": {pauses, "", safeResult(), nil, false},
-		"it has no pause":     {lockWith("crash"), drift, safeResult(), nil, false},
+		"it has no pause":     {modelWith("crash"), drift, safeResult(), nil, false},
+		"it is in Go":         {nil, drift, safeResult(), nil, false},
 		"it has no result":    {pauses, drift, noResult(), nil, false},
 	} {
 		c := cellOf("pause=1,crash=1", tt.own)
-		c.Lock, c.Unmodelled = tt.lock, tt.unmodelled
+		c.Target, c.Unmodelled = tt.lock, tt.unmodelled
 		if tt.own.Report != nil {
 			tt.own.Report.Config.Faults = []report.Fault{{Kind: "pause"}, {Kind: "crash"}}
 		}
@@ -221,4 +190,13 @@ func TestPausesOfAnyLengthCoverAnyLease(t *testing.T) {
 			t.Errorf("%s: got %t and %q", name, c.CoversAnyLease, c.Result.Pending)
 		}
 	}
+}
+
+func library(t *testing.T, name string) *plan.Target {
+	t.Helper()
+	target, err := plan.Library(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return target
 }

@@ -32,7 +32,7 @@ var defaults = []requestDefault{
 
 func assumesJobTime(p *plan.Plan) bool { return caveat.AssumesJobTime(&p.Config) }
 
-// searchDefaults is the last step of [reach]. It returns res itself if the searches change nothing.
+// searchDefaults is the last step of [Reach]. It returns res itself if the searches change nothing.
 func searchDefaults(ctx context.Context, p *plan.Plan, res *checker.Result) (*checker.Result, error) {
 	for _, d := range defaults {
 		if p.Request.Trusts&d.trust != 0 || !d.applies(p) {

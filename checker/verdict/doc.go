@@ -1,6 +1,22 @@
-// Package verdict is the stage Decide: it says which searches the verdict of one check needs, and runs
-// them through an [Engine]. [report.Decide] combines their results. Start at [Reach]. The cells of a
-// table continue with [Pursue].
+// Package verdict is the stage Decide: it runs every search that can change the exit status of a check.
+// [report.Decide] ranks their results. Start at [Check]. The cells of a table continue with [Pursue].
+//
+// # The searches of a check
+//
+// [Reach] runs these in order, each only if the request and the results so far call for it:
+//
+//  1. The check's own search, [plan.Plan.Run].
+//  2. After a lesser violation, lost data and failing steps behind it: ruleOutDataLoss, ruleOutFailures.
+//  3. The same check with its durations: package durations.
+//  4. If a search has stopped at a size, lost data under few faults: withSingleFaults.
+//  5. After a violation, the flag that causes it: [Attribute].
+//  6. With "--clients any", the proof, and a stuck lock with up to three clients: generalize.
+//  7. Whether the searches have tested the request: [Gaps].
+//  8. A third client, fenced reads, a stuck lock and a long job: the table in defaults.go.
+//
+// With --outage or --max-failover, package availability follows, and asks package takeover about a user's
+// model. A search that ends at one of our budgets continues in package fallback. Package assumption changes no
+// verdict; it finds out which assumptions a SAFE does without.
 //
 // # From evidence to a verdict
 //
@@ -19,7 +35,7 @@
 // decided contradicts that. It is open (exit 3) if something needed is undecided or not covered, if the
 // check could not have failed, or if --fail-on rejects a caveat.
 //
-// [Reach] ends with [searchDefaults]. A violation behind a default belongs to a variation of the check, which
+// A violation behind a default belongs to a variation of the check, which
 // Result.Varied describes, so that a cached result can be shown again. Pictures, figures and advice skip
 // the gaps and those searches with Request.Trusts.
 //
@@ -39,6 +55,5 @@
 //   - [EveryProperty] for a baseline of a user's Murphi model.
 //
 // At any extent, Pursue finds out whether pauses of any length make up for a flag that the model lacks.
-// The searches behind a cell's defaults come last, and only then is the cell judged. Gates, baselines and
-// --fail-on never take the shortcut of cell_single_faults.go.
+// The searches behind a cell's defaults come last, and only then is the cell judged.
 package verdict

@@ -58,7 +58,7 @@ func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, share requ
 
 // behindDefaults is [verdict.TryDefaults] with the cache, which keeps a result that has no hidden violation.
 func (b *Batch) behindDefaults(ctx context.Context, p *plan.Plan, own *checker.Result) (*checker.Result, error) {
-	key := fmt.Sprint("defaults ", verdict.Key(p), decisionsOf(own)) // the searches are about those that hold
+	key := fmt.Sprintf("defaults %s %d", verdict.Key(p), decisionsOf(own)) // the searches are about those that hold
 	var known behind
 	if b.opt.Cache.load(key, &known) {
 		return known.addTo(own), nil

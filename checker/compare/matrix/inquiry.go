@@ -41,7 +41,7 @@ func (t *Table) openInquiries(r *row) {
 			Faults:  c.Faults,
 			Request: c.request.Request,
 			Result:  c.result,
-			Lock:    verdict.LockOf(r.column.Target),
+			Target:  r.column.Target,
 			Subsets: inquiriesOf(c.subsets),
 		}
 		if slices.ContainsFunc(c.gaps, gap.isTiming) {
