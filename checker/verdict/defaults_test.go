@@ -1,6 +1,7 @@
 package verdict_test
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
@@ -60,11 +62,45 @@ func TestPassAnswersTheQuestion(t *testing.T) {
 		{"liquibase", "--faults crash --pause 5s --property no-stale-write", "safe."},
 		{"liquibase", "--pause 5s", "safe."},
 		{"redis", "--faults crash --pause 5s --job-time 1s", "safe."},
+		{"redisson-fenced", "--faults loss=1 --pause 5s", "unsafe with --timing any"},
+		{"zkqueue-orphan", "--timed true", "unsafe with --timing any"},
+
+		{"redis", "--ttl 1s --faults crash", "job-time: safe only if the job takes under 1s"},
+		{"redis", "--faults crash", "safe."},
 	}
 	for _, c := range rows {
 		res := plantest.Must(verdict.Search(t.Context(), plantest.PlanWith(c.lock, plantest.Flags(c.flags)))).Result
 		if got := plantest.Outcome(res); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s %s: got %q, want %q", c.lock, c.flags, got, c.want)
+		}
+	}
+}
+
+func TestDefaultsOfAUsersModel(t *testing.T) {
+	starter := string(plantest.Must(os.ReadFile("../../specs/starter/starter.murphi")))
+	forgetsReads := plantest.Text(starter, "if READS = fenced then newest := token[c]; end;", "")
+	keepsFirstHolder := plantest.Heartbeat(
+		"  newest: token_t; ", "  first: client;\n  newest: token_t; ",
+		"undefine holder; version := 0;", "undefine holder; undefine first; version := 0;",
+		"& isundefined(holder) &", "& isundefined(holder) & (isundefined(first) | first = c) &",
+		"    holder := c;", "    holder := c; first := c;",
+	)
+	const fenced = "guard=fencing clients=2 "
+	for i, c := range []struct {
+		lock        *plan.Target
+		words, want string
+	}{
+		{plantest.Text(starter), "faults=pause", "safe."},
+		{forgetsReads, "faults=pause", "unsafe with --reads fenced --workload rmw"},
+		{forgetsReads, "faults=pause workload=write", "safe."},
+		{plantest.Heartbeat(), "pause=5s faults=crash", "safe."},
+		{keepsFirstHolder, "pause=5s", "unsafe with --timing any"},
+		{keepsFirstHolder, "pause=5s property=no-stale-write", "safe."},
+		{plantest.Heartbeat(plantest.ExpirySetLater()...), "pause=5s faults=crash", "unsafe with --timing any"},
+	} {
+		p := plantest.Plan(c.lock, fenced+c.words)
+		if got := plantest.Outcome(plantest.Must(verdict.Search(t.Context(), p)).Result); got != c.want {
+			t.Errorf("row %d, %s: got %q, want %q", i, c.words, got, c.want)
 		}
 	}
 }

@@ -81,6 +81,26 @@ func TestDefaults(t *testing.T) {
 	}
 }
 
+func TestDefaultThatRunsOutFallsBackOnFewFaults(t *testing.T) {
+	const (
+		tries = "two-faults tries=workload"
+		whole = "own, reads@100000"
+		none  = whole + ", reads/none@100000"
+		pause = none + ", reads/pause@100000"
+		all   = pause + ", reads/crash@100000"
+	)
+	alone := func(withPause, withCrash string) script {
+		return script{"own": "HHH", "reads": "? states", "reads/none": "H", "reads/pause": withPause, "reads/crash": withCrash}
+	}
+	plantest.CheckRules(t, []plantest.Rule{
+		{"one fault is enough", tries, alone("V", "H"), pause + ", reads/pause@100000", "UNSAFE ???V"},
+		{"also after another has run out", tries, alone("? states", "V"), all + ", reads/crash@100000", "UNSAFE ???V"},
+		{"each is clear", tries, alone("H", "H"), all, "SAFE HHH; a job with fenced reads with each fault alone"},
+		{"one runs out", tries, alone("H", "? states"), all, "SAFE HHH; a job with fenced reads with --faults none or pause, and otherwise in part"},
+		{"a signal", tries, alone("? interrupt", "H"), pause, "INCOMPLETE ??? interrupt"},
+	})
+}
+
 func TestLongJobMayBreakWhatNoGateOnALibraryLockNeeds(t *testing.T) {
 	const tries, searches, gap = "timed tries=job-time ", "own, long job", "INCOMPLETE HH undecided, job-time"
 	plantest.CheckRules(t, []plantest.Rule{

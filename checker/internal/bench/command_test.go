@@ -182,6 +182,19 @@ func BenchmarkTimed(b *testing.B) {
 	})
 }
 
+// BenchmarkDefaults measures the commands that spend most on the searches behind their defaults, and on
+// falling back on few faults.
+func BenchmarkDefaults(b *testing.B) {
+	const timedTable = "compare redis redlock etcd zookeeper --job-time 20s --pause 8s --faults all --no-cache"
+	benchmarkCommands(b, []command{
+		{args: timedTable + " --quiet", status: 1},
+		{args: timedTable + " --quiet --expect no-data-loss", status: 1},
+		{args: "check ../../../specs/starter/starter.murphi --fencing"},
+		{args: "check redlock --timing bounded", status: 1},
+		{args: "compare zkqueue-fencing --timing bounded --no-cache", status: anyVerdict},
+	})
+}
+
 // BenchmarkDeadlock measures what deadlock detection costs. The last check finds one,
 // so it also builds a trace of 54 steps.
 func BenchmarkDeadlock(b *testing.B) {

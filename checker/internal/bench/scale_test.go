@@ -13,7 +13,7 @@ import (
 // large to search in full. Each run has an empty cache.
 func BenchmarkInitOfCopy(b *testing.B) {
 	binary := binaryToMeasure(b)
-	for _, c := range []struct{ original, rival string }{{"ttl-fencing", "zkqueue"}, {"zkqueue-fencing", "ttl"}} {
+	for _, c := range []struct{ original, rival string }{{"ttl-fencing", "zkqueue"}, {"zkqueue-fencing", "ttl"}, {"ttl-watchdog", "zkqueue"}} {
 		b.Run(c.original, func(b *testing.B) {
 			b.Chdir(b.TempDir())
 			if out, err := exec.CommandContext(b.Context(), binary, "init", "--model", "my.murphi", "--from", c.original).CombinedOutput(); err != nil {
