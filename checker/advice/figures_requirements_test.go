@@ -46,7 +46,7 @@ func TestLimitThatEndsOnlyTheAdviceLeavesThresholdDecided(t *testing.T) {
 	const lock = "row-lease --fencing true --ttl 30s "
 	for flags, want := range map[string]struct{ met, missed bool }{
 		"--faults pause=1,delay=1 --pause 9s --max-states 1000": {met: true},
-		"--faults reap=1 --pause 9s":           {missed: true},
+		"--faults reap=1 --pause 9s":                            {missed: true},
 		"--faults pause=1,delay=1 --pause 9s --max-states 10":   {},
 		"--faults pause=1,delay=1 --max-states 10":              {}, // the figures are the answer
 	} {

@@ -49,7 +49,7 @@ func (f *lockFinder) creatorOf(site callSite, known *knownCall) callSite {
 		receiver = span{origins[0].value, f.end(origins[0].value, true)}
 	}
 	open := f.calledAt(receiver)
-	if !f.at(open-1).is(known.CreatedBy...) {
+	if !f.at(open - 1).is(known.CreatedBy...) {
 		return callSite{}
 	}
 	return callSite{open - 1, open, f.argumentsAt(open)}
