@@ -1,0 +1,4 @@
+package exposure
+
+// LongerLease spares a test the search for a repair.
+var LongerLease = longerLease
