@@ -133,9 +133,9 @@ func TestSafeEntriesAndNewSuitesPass(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	names := []string{"etcd-recheck"}
+	names := []string{"cron-lock"}
 	if effort.Includes(t, effort.Extended) {
-		names = append(names, "redlock-extend", "zkqueue-no-recheck", "liquibase", "cron-lock", "shedlock-jdbc", "mysql")
+		names = append(names, "etcd-recheck", "redlock-extend", "zkqueue-no-recheck", "liquibase", "shedlock-jdbc", "mysql")
 	}
 	if effort.Includes(t, effort.Exhaustive) {
 		names = specs.KnownNames()

@@ -158,7 +158,7 @@ func plainWords(text string) string {
 
 func TestClientThatHasLeftTakesNoStepInAnyShortModel(t *testing.T) {
 	const staysThere = "forall c: client do has_left(c) -> phase[c] = left_in[c] end"
-	for _, file := range clitest.StarterFiles {
+	for _, file := range effort.FewerRows(t, clitest.StarterFiles[:1], clitest.StarterFiles) {
 		rests := editedFile(t, file,
 			[2]string{"enum { idle, ", "enum { idle, resting, "},
 			[2]string{"  phase: array", "left_in: array [client] of phase_t;\n  phase: array"},

@@ -65,7 +65,7 @@ func TestCatalogue(t *testing.T) {
 	name := func(e specs.Measured) string { return e.Name }
 	whole := effort.NamedRows(t, entries, name, "ttl", "row-lease")
 	verdict := func(e specs.Measured) string { return e.Verdict }
-	for _, e := range effort.SampleRows(t, 6, entries, verdict) {
+	for _, e := range effort.SampleRows(t, 18, entries, verdict) {
 		everyRow := slices.ContainsFunc(whole, func(w specs.Measured) bool { return w.Name == e.Name })
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {

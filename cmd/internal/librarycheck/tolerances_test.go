@@ -161,7 +161,6 @@ func TestTolerances(t *testing.T) {
 	name := func(f firstUnsafe) string { return strings.TrimSuffix(f.args, holderSafety) + " " + f.flag }
 	for _, f := range effort.NamedRows(t, limits, name,
 		"redisson --faults pause=1 max-pause",
-		"etcd-go --faults none drift",
 		"k8s-lease --faults partition=1 shutdown",
 		"shedlock-jdbc --faults clock-jump max-skew",
 	) {
