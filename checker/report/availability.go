@@ -101,8 +101,9 @@ type Wait struct {
 
 	// If a run of a user's model exceeds its declared wait, one of these is set.
 	AtMost  bool   // Longest comes from a search, and no run exceeds it
-	Stuck   bool   // Never holds for some run, in which a waiter may be stuck instead of the lock
 	Exceeds string // the time after which the others can still be blocked; Unknown says so too
+
+	OfOtherClient bool // in the run that shows Exceeds, the client that dies does not hold the lock
 }
 
 // StepsBack are the steps of clocks that together delay a takeover.
@@ -319,8 +320,8 @@ func (a *Availability) waitText() string {
 
 	wait := a.WorstWait()
 	switch {
-	case wait.Stuck:
-		return "after the holder dies, the others can stay blocked for good"
+	case wait.OfOtherClient:
+		return "after a client other than the holder dies, the lock can be blocked for more than " + wait.Exceeds
 	case wait.Never:
 		return "after the holder dies, the lock stays blocked until someone deletes it"
 	case wait.Exceeds != "":

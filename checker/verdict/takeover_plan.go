@@ -13,11 +13,7 @@ import (
 // TakeoverPlan returns the plan on whose model a run that misses --max-failover can be replayed, if a
 // search of the user's own model has found that run. durations are those of its result, by flag.
 func TakeoverPlan(p *plan.Plan, durations map[string]string) (*plan.Plan, error) {
-	check, err := takeover.TakeoverCheck(p, durations)
-	if err != nil {
-		return nil, err
-	}
-	return check, nil
+	return takeover.ShownCheck(p, nil, durations)
 }
 
 // AddsProperty reports whether a property is the one that [TakeoverPlan] adds to the plan's model.
@@ -44,6 +40,10 @@ func takeoverPlanOf(p *plan.Plan, r *report.Report) *plan.Plan {
 	for _, d := range r.Config.Durations {
 		durations[d.Flag] = d.Value
 	}
-	takeover, _ := TakeoverPlan(p, durations) // it has succeeded before, for r
-	return takeover
+	var params map[string]string
+	if varied := r.Result.Varied; varied != nil {
+		params = varied.Params
+	}
+	shown, _ := takeover.ShownCheck(p, params, durations) // it has succeeded before, for r
+	return shown
 }

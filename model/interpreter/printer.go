@@ -16,6 +16,7 @@ type printer struct {
 	paths   []string       // by cell of a state
 	types   []*syntax.Type // by cell of a state
 	history []bool         // by cell of a state
+	hidden  []bool         // by cell of a state; see [syntax.VarDecl]
 	tokens  map[*syntax.Type]ordinals
 }
 
@@ -31,6 +32,7 @@ func newPrinter(m *machine, all []fired) *printer {
 	p := &printer{machine: m, tokens: map[*syntax.Type]ordinals{}}
 	for _, v := range m.model.Vars {
 		p.path(v.Name, v.Type, v.History)
+		p.hidden = append(p.hidden, slices.Repeat([]bool{v.Hidden}, len(p.paths)-len(p.hidden))...)
 	}
 	return p.with(all...)
 }

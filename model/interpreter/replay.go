@@ -73,7 +73,9 @@ func (n *reads) note(r *run) func(place) {
 func (p *printer) reads(n *reads) []model.Var {
 	var all []model.Var
 	for k, i := range n.at {
-		all = append(all, p.variable(i, n.cells[k]))
+		if !p.hidden[i] {
+			all = append(all, p.variable(i, n.cells[k]))
+		}
 	}
 	return all
 }
@@ -217,7 +219,9 @@ func (p *printer) args(f fired) []model.Arg {
 func (p *printer) state(cells []cell) model.State {
 	s := model.State{Observed: p.observe(cells)}
 	for i, c := range cells {
-		s.Vars = append(s.Vars, p.variable(i, c))
+		if !p.hidden[i] {
+			s.Vars = append(s.Vars, p.variable(i, c))
+		}
 	}
 	return s
 }
@@ -234,7 +238,8 @@ func (p *printer) variable(i int, c cell) model.Var {
 func (p *printer) changes(before, after []cell) []model.Change {
 	var all []model.Change
 	for i, from := range before {
-		if to := after[i]; from.defined != to.defined || from.n != to.n {
+		to := after[i]
+		if differs := from.defined != to.defined || from.n != to.n; differs && !p.hidden[i] {
 			all = append(all, model.Change{Path: p.paths[i], From: p.optional(i, from), To: p.optional(i, to), Type: traceType(p.types[i])})
 		}
 	}

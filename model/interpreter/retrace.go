@@ -198,17 +198,19 @@ func (r *retracer) fits(f fired, rec Recorded) bool {
 		}
 	}
 	if rec.State != nil {
-		if len(rec.State) != len(f.after) && !rec.Partial {
-			return false
-		}
+		compared := 0
 		for i, c := range f.after {
 			text, ok := rec.State[r.plain.paths[i]]
-			if !ok && rec.Partial {
+			if r.plain.hidden[i] || !ok && rec.Partial {
 				continue
 			}
+			compared++
 			if !ok || (text != nil) != c.defined || text != nil && !same(r.plain.types[i], *text, c.n) {
 				return false
 			}
+		}
+		if compared != len(rec.State) && !rec.Partial {
+			return false
 		}
 	}
 	r.known = known
@@ -303,6 +305,9 @@ func (r *retracer) closest(rec Recorded) []string {
 		}
 		var differs []string
 		for i, c := range f.after {
+			if r.plain.hidden[i] {
+				continue
+			}
 			text, ok := rec.State[r.plain.paths[i]]
 			if !ok || (text != nil) != c.defined || text != nil && *text != r.plain.value(r.plain.types[i], c.n) {
 				differs = append(differs, r.plain.paths[i])

@@ -225,3 +225,24 @@ func TestAWalkThatFails(t *testing.T) {
 		t.Error("the failure was not taken back")
 	}
 }
+
+func TestHiddenVariableIsNeitherToldNorRecorded(t *testing.T) {
+	m := load(t, `var secret, shown: boolean;
+		startstate begin secret := false; shown := false; end;
+		rule "Set" true ==> begin secret := true; shown := true; end;`)
+	m.Vars[0].Hidden = true
+
+	run := replay(t, m, Step{0, nil})
+	if told := fmt.Sprint(run.Start, run.Steps); strings.Contains(told, "secret") || len(run.Steps[0].Changes) != 1 {
+		t.Errorf("got %s", told)
+	}
+
+	start, steps := record(run)
+	if _, misfit := Retrace(m, start, steps, true); misfit != nil {
+		t.Errorf("got %+v", misfit)
+	}
+	steps[0].State["secret"] = new("true")
+	if _, misfit := Retrace(m, start, steps, true); misfit == nil {
+		t.Error("a recording may state the hidden variable")
+	}
+}

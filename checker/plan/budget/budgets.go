@@ -48,7 +48,7 @@ var (
 	// DeadlineLoop* is for the one search that decides an outage for a holder with a deadline, which
 	// needs a zone for each retry. A figure takes dozens of searches, so it keeps Loop.
 	DeadlineLoop = Of(100_000)
-	// SlowTakeover is for a run that shows a late takeover. Past it, the takeover stays undecided.
+	// SlowTakeover* is for a run that shows a late takeover. Past it, the takeover stays undecided.
 	SlowTakeover = Of(50_000)
 )
 
@@ -154,6 +154,8 @@ const (
 	LoopQuery = 400_000
 	// Takeover* is for the searches that decide the takeover of a user's model.
 	Takeover = 4_000_000
-	// TakeoverRun is for its run, which has a step for each retry until a deadline that may be a day away.
-	TakeoverRun = 250_000
+	// TakeoverExtraClient is for each of them with one more client.
+	TakeoverExtraClient = 250_000
+	// LongestTakeover is for all that narrow down the time of a takeover that is known to be in time.
+	LongestTakeover = 250_000
 )

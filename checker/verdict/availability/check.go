@@ -204,6 +204,7 @@ func Check(ctx context.Context, c *plan.Plan, safety *report.Report, confirmed C
 	if c.Request.MaxFailover != "" {
 		r.Assumptions = append(r.Assumptions, stepAssumptions(figures)...)
 		r.OtherConditions = append(r.OtherConditions, takeoverConditions(figures)...)
+		confirmed.addScope(r)
 	}
 
 	if safetyIsIncidental && r.Result.Verdict == checker.Safe {
@@ -271,9 +272,10 @@ func addCaveats(r *report.Report, caveats ...report.Caveat) {
 // check searches the requirement's loop model, unless a run of the user's model misses it. It returns the report, and what the product adds
 // to the model's assumptions.
 func (q requirement) check(ctx context.Context, c *plan.Plan, figures *report.Availability, confirmed Confirmation) (r *report.Report, assumes string, err error) {
-	if missed := confirmed.run; q.property == failsOver && missed != nil {
+	if missed := confirmed.slow.Shown; q.property == failsOver && missed != nil {
 		r = describe.Variant(missed.Check, missed.Result)
-		r.Skipped = nil // the user did not ask about the model's other properties
+		r.Result.Varied = confirmed.slow.Varied // only now, because missed.Check is varied already
+		r.Skipped = nil                         // the user did not ask about the model's other properties
 		dropInternalCaveats(r)
 		return r, "", nil
 	}

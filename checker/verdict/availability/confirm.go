@@ -46,75 +46,101 @@ func confirm(ctx context.Context, c *plan.Plan, declared *report.Availability) C
 		followed = headroom * allowed
 	}
 
-	rival := takeover.NewRival(ctx, c, withoutStep(worst))
-	t := rival.Within(followed)
-	switch {
-	case t.Limit != nil:
-		return stoppedBy(t.Limit)
-	case !t.InTime():
-		return refute(ctx, c, allowed, setback, t.Gap)
-	}
-
-	// A lock that waiters take or steal can be stuck in other ways, as after the crash of a waiter.
-	overrun := takeover.NewHold(ctx, c).Outlasts(followed)
-	if overrun.Limit != nil {
-		return stoppedBy(overrun.Limit)
-	}
-	if overrun.Unjudged {
-		if stuck, ends := findStuck(ctx, c); ends {
-			return stuck
-		}
-	}
-
-	longest := rival.Longest(withoutStep(worst), followed)
-	if longest == withoutStep(worst) {
-		return Confirmation{outcome: withinDeclared, takeover: t}
-	}
-	return Confirmation{outcome: withinBound, takeover: t, bound: formatDuration(longest + setback), isDeclared: declares(&c.Config, report.StopMachine)}
+	q := inquiry{ctx: ctx, check: c, declared: withoutStep(worst), allowed: allowed, followed: followed, setback: setback}
+	return q.decide()
 }
 
-// refute looks for a run that proves a takeover to be late. Without one, gap says why it is undecided.
-func refute(ctx context.Context, c *plan.Plan, allowed, setback time.Duration, gap *checker.Gap) Confirmation {
-	blocks, limit := limits.CrashBlocksForGood(ctx, c)
+// An inquiry holds the rules of a model to some times. All but setback are without a step back of a clock.
+type inquiry struct {
+	ctx   context.Context
+	check *plan.Plan
+
+	declared time.Duration // by `--! takeover`, or 0
+	allowed  time.Duration // a takeover that takes longer is late
+	followed time.Duration // how far a takeover is followed for its figure
+	setback  time.Duration
+}
+
+func (q inquiry) decide() Confirmation {
+	two := takeover.NewRival(q.ctx, q.check, q.declared)
+	three := two.WithThirdClient()
+
+	found := two.Within(q.followed)
+	switch {
+	case found.Limit != nil:
+		return stoppedBy(found.Limit)
+	case found.InTime() && three == nil:
+		return q.inTime(found, two.Longest(q.declared, q.followed))
+	case found.InTime():
+		return q.addThirdClient(three, found, two.Longest(q.declared, q.followed))
+	}
+
+	blocks, limit := limits.CrashBlocksForGood(q.ctx, q.check)
 	switch {
 	case blocks:
 		return Confirmation{outcome: neverFreed}
-	case limit != nil && ctx.Err() != nil:
+	case limit != nil && q.ctx.Err() != nil:
 		return stoppedBy(limit)
 	}
 
-	late := Confirmation{outcome: exceedsRequired, bound: formatDuration(allowed + setback), setback: setback}
-	hold := takeover.NewHold(ctx, c)
-	overrun := hold.Outlasts(allowed)
-	switch {
-	case overrun.Limit != nil:
-		return stoppedBy(overrun.Limit)
-	case overrun.Found:
-		late.run = hold.Run(overrun)
-		return late
-	case overrun.Unjudged:
-		if stuck, ends := findStuck(ctx, c); ends {
-			return stuck
+	refuted := q.refute(two, found)
+	if refuted.outcome != unproven || three == nil {
+		return refuted
+	}
+	if withThree := q.refute(three, found); withThree.outcome != unproven {
+		return withThree
+	}
+	return refuted
+}
+
+// addThirdClient decides a takeover that is in time with two clients, and then takes at most longest.
+func (q inquiry) addThirdClient(three *takeover.Rival, withTwo takeover.Takeover, longest time.Duration) Confirmation {
+	found := three.Within(longest) // a third client seldom adds time, and then this one search decides
+	if found.IsLate && longest < q.followed {
+		found = three.Within(q.followed)
+		if found.InTime() {
+			longest = three.Longest(longest, q.followed)
 		}
 	}
 
-	late.run, limit = takeover.SlowRival(ctx, c, allowed)
 	switch {
-	case late.run != nil:
-		return late
-	case limit != nil:
-		return stoppedBy(limit)
+	case found.InTime():
+		return q.inTime(withTwo.And(found), longest)
+	case found.Limit != nil:
+		return stoppedBy(found.Limit)
+	case found.IsLate:
+		return q.refute(three, found)
 	}
-	return Confirmation{outcome: unproven, gap: gap}
+
+	// The search has run out, or the model fails with three clients. That for a slow run gets further.
+	if refuted := q.refute(three, found); refuted.outcome != unproven {
+		return refuted
+	}
+	confirmed := q.inTime(withTwo, longest)
+	confirmed.shortfall = &checker.Shortfall{With: "a takeover among 3 clients"}
+	return confirmed
 }
 
-// findStuck reports whether a crash can leave the lock stuck, or a limit has ended the search for that.
-func findStuck(ctx context.Context, c *plan.Plan) (_ Confirmation, ends bool) {
-	stuck, limit := takeover.StuckAfterCrash(ctx, c)
-	if stuck != nil {
-		return Confirmation{outcome: leftStuck, run: stuck}, true
+func (q inquiry) inTime(found takeover.Takeover, longest time.Duration) Confirmation {
+	if longest == q.declared {
+		return Confirmation{outcome: withinDeclared, takeover: found}
 	}
-	return stoppedBy(limit), limit != nil
+	return Confirmation{
+		outcome: withinBound, takeover: found,
+		bound: formatDuration(longest + q.setback), isDeclared: declares(&q.check.Config, report.StopMachine),
+	}
+}
+
+// refute looks for a run that proves an undecided takeover to be late.
+func (q inquiry) refute(rival *takeover.Rival, undecided takeover.Takeover) Confirmation {
+	slow := rival.SlowRun(q.allowed)
+	switch {
+	case slow.Found:
+		return Confirmation{outcome: exceedsRequired, slow: slow, bound: formatDuration(q.allowed + q.setback), setback: q.setback}
+	case slow.Limit != nil:
+		return stoppedBy(slow.Limit)
+	}
+	return Confirmation{outcome: unproven, gap: undecided.GapAfter(slow)}
 }
 
 // requiredTakeover returns --max-failover, or 0 if it is not given.

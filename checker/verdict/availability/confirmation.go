@@ -21,7 +21,6 @@ const (
 	withinDeclared                 // every run keeps the declared time
 	withinBound                    // every run keeps a longer time, which --max-failover allows
 	exceedsRequired                // the others can still be blocked at --max-failover
-	leftStuck                      // in some run, a crash leaves the lock stuck for good
 	neverFreed                     // a crash allows no takeover
 )
 
@@ -35,8 +34,10 @@ type Confirmation struct {
 	takeover   takeover.Takeover // what a takeover in time assumes
 	isDeclared bool              // the model has a `--! takeover` for a crash, which bound replaces
 
-	run     *takeover.MissedTakeover // shows exceedsRequired or leftStuck; it may be nil
-	setback time.Duration            // the part of bound that a clock adds to that run by stepping back
+	shortfall *checker.Shortfall // if the search with a third client has run out
+
+	slow    takeover.SlowRun // shows exceedsRequired
+	setback time.Duration    // the part of bound that a clock adds to that run by stepping back
 }
 
 // stoppedBy returns the confirmation of a search that a limit has ended.
@@ -65,12 +66,10 @@ func (c Confirmation) Correct(a *report.Availability) {
 	switch c.outcome {
 	case neverFreed:
 		setBlocked(a)
-	case leftStuck:
-		setAfterCrash(a, report.Wait{Never: true, Stuck: true})
 	case exceedsRequired:
 		worst := a.WorstWait()
 		unknown := "in the model, the others can still be blocked after " + c.bound
-		setAfterCrash(a, report.Wait{Exceeds: c.bound, Unknown: unknown, Setback: worst.Setback, Steps: worst.Steps})
+		setAfterCrash(a, report.Wait{Exceeds: c.bound, OfOtherClient: c.slow.OfOtherClient, Unknown: unknown, Setback: worst.Setback, Steps: worst.Steps})
 	case withinBound:
 		worst := a.WorstWait()
 		worst.Longest = c.bound
@@ -84,13 +83,16 @@ func (c Confirmation) Correct(a *report.Availability) {
 		a.TakeoverUndecided = true
 	}
 
-	if inTime := c.outcome == withinDeclared || c.outcome == withinBound; inTime && !c.takeover.HurriedRequest {
+	if c.isInTime() && !c.takeover.HurriedRequest {
 		includeRetries(a)
 	}
 	if assumes := c.assumes(); assumes != "" {
 		a.Assumptions = append(a.Assumptions, assumes)
 	}
+	a.Assumptions = append(a.Assumptions, c.scope()...)
 }
+
+func (c Confirmation) isInTime() bool { return c.outcome == withinDeclared || c.outcome == withinBound }
 
 // includeRetries notes that the waits after a crash have the interval between retries, since the model bounds it.
 func includeRetries(a *report.Availability) {
@@ -120,19 +122,42 @@ func (c Confirmation) assumes() string {
 	return steps + " at once"
 }
 
+// scope says in clauses what the search that has found a takeover in time leaves out.
+func (c Confirmation) scope() (clauses []string) {
+	if !c.isInTime() {
+		return nil
+	}
+	if own := c.takeover.Own; own != nil {
+		clauses = append(clauses, "a crashed client stops its own steps until it restarts, and those are "+phrase.And(own))
+	}
+	return append(clauses, "no second fault delays a takeover, and the new holder keeps the lock long enough to work")
+}
+
+// addScope adds to the report of a check what its takeover leaves out.
+func (c Confirmation) addScope(r *report.Report) {
+	for _, clause := range c.scope() {
+		r.OtherConditions = append(r.OtherConditions, report.Assumed(clause, ""))
+	}
+	if c.shortfall != nil {
+		r.Result = new(*r.Result)
+		r.Result.Shortfalls = append(slices.Clip(r.Result.Shortfalls), *c.shortfall)
+	}
+}
+
 // notes explains the corrected figures.
-func (c Confirmation) notes() []string {
+func (c Confirmation) notes() (all []string) {
+	if varied := c.slow.Varied; varied != nil {
+		all = append(all, report.VariationNote(varied))
+	}
 	switch {
 	case c.outcome == neverFreed:
-		return []string{blockedNote}
-	case c.outcome == leftStuck:
-		return []string{"in this model a crash can leave the lock or a client stuck for good, which makes `recoverable` fail"}
-	case c.run != nil && c.setback > 0:
-		return []string{"a clock that steps back adds " + formatDuration(c.setback) + " to the wait in the model's slowest run"}
+		all = append(all, blockedNote)
+	case c.slow.Shown != nil && c.setback > 0:
+		all = append(all, "a clock that steps back adds "+formatDuration(c.setback)+" to the wait in the model's slowest run")
 	case c.outcome == withinBound && c.isDeclared:
-		return []string{"in some run of the model, the takeover takes longer than `--! takeover` says"}
+		all = append(all, "in some run of the model, the takeover takes longer than `--! takeover` says")
 	}
-	return nil
+	return all
 }
 
 // errUnconfirmed says why a declared takeover time is unknown if a limit has ended its confirmation.

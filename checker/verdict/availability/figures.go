@@ -47,6 +47,9 @@ func confirmFigures(ctx context.Context, c *plan.Plan, a *report.Availability, t
 	confirmed := confirm(ctx, c, a)
 	confirmed.Correct(a)
 	t.Request.Notes = append(t.Request.Notes, confirmed.notes()...)
+	if confirmed.shortfall != nil {
+		t.Request.Notes = append(t.Request.Notes, "checked "+report.ShortfallText(*confirmed.shortfall))
+	}
 	if c.Request.MaxFailover != "" || ctx.Err() != nil {
 		t.Limit = cmp.Or(t.Limit, confirmed.Limit())
 	}

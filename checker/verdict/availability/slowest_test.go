@@ -31,7 +31,7 @@ func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
 		want        string
 	}{
 		{"late", "40s", expirySetLater, "m.murphi [Acquire Crash TakeoverDeadline]"},
-		{"stuck", "40s", slices.Concat(plantest.WaitersSteal(), expirySetLater), "m.murphi [Acquire Crash]"},
+		{"stuck", "40s", slices.Concat(plantest.WaitersSteal(), expirySetLater), "m.murphi [Acquire Crash TakeoverDeadline]"},
 		{"the declared time is too long", "20s", expirySetLater, "declared.murphi [Acquire Crash TimeUp]"},
 	} {
 		// An added invariant changes the checksum of the plan, but not that of the shown run.

@@ -5,7 +5,6 @@ import (
 	"math/big"
 	"slices"
 	"sort"
-	"strings"
 	"time"
 
 	"lockcheck/checker"
@@ -14,8 +13,6 @@ import (
 	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
-	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed"
 	"lockcheck/model/murphi/syntax"
 )
@@ -25,12 +22,15 @@ import (
 // loopSlack is the time for each hurried step, if they would otherwise repeat without time passing.
 const loopSlack = time.Second
 
-// A Rival searches the runs in which a holder crashes, until another client has the lock.
+// A Rival searches the runs in which a client crashes, until a rival has the lock.
 type Rival struct {
 	ctx      context.Context
-	oracle   *limits.Oracle
-	observer *rivalObserver
-	obstacle *checker.Gap  // why there is no oracle
+	check    *plan.Plan
+	declared time.Duration
+	third    *checker.Variation // nil unless it has a client that the user did not ask for
+
+	oracle   *limits.Oracle // nil before the first search
+	observer *observer
 	slack    time.Duration // 0 or loopSlack
 }
 
@@ -38,7 +38,11 @@ type Rival struct {
 type Takeover struct {
 	Gap   *checker.Gap   // what keeps the model from showing that
 	Limit *checker.Limit // the user's limit or interrupt that ended the search
+	// IsLate says that some run is late, although that need not be the lock's fault.
+	IsLate  bool
+	isGuess bool // no rule explains that, so Gap holds only if no run proves it late
 
+	Own            []string      // the rules that a client does not take while it is down
 	Hurried        []string      // the rules without an upper bound that a rival was made to take
 	HurriedRequest bool          // one of them asks for the lock, so the time lacks the interval between retries
 	Slack          time.Duration // the longest that each of them took
@@ -47,72 +51,88 @@ type Takeover struct {
 // InTime reports whether every run is in time.
 func (t Takeover) InTime() bool { return t.Gap == nil && t.Limit == nil }
 
-func modelGap(why, fix string) *checker.Gap {
-	return &checker.Gap{Kind: checker.GapModel, Why: why, Fix: fix}
+// And returns what two takeovers in time assume together.
+func (t Takeover) And(other Takeover) Takeover {
+	return Takeover{
+		Own:            union(t.Own, other.Own),
+		Hurried:        union(t.Hurried, other.Hurried),
+		HurriedRequest: t.HurriedRequest || other.HurriedRequest,
+		Slack:          max(t.Slack, other.Slack),
+	}
 }
 
-func noCrash() *checker.Gap {
-	return modelGap("no holder can crash in the model, so no takeover was checked", "add a rule with `--! fault crash` that can fire while `holds` is true")
-}
-
-func unsearchable(cause string) *checker.Gap {
-	first, _, _ := strings.Cut(cause, "\n")
-	return modelGap("the search for a takeover does not work on this model: "+first,
-		"correct that, and use no name that begins with `takeover_`")
-}
-
-// NewRival prepares the searches of a user's model, whose declared takeover time may be 0.
+// NewRival returns the searches of a user's model, whose declared takeover time may be 0.
 func NewRival(ctx context.Context, c *plan.Plan, declared time.Duration) *Rival {
-	r := &Rival{ctx: ctx, obstacle: lackForTakeover(c)}
-	if r.obstacle != nil {
-		return r
-	}
-
-	observed, err := c.With(plan.Change{
-		Timed:      true,
-		Faults:     OneCrash,
-		Properties: []string{standsLate, forcesLock},
-		Extend: func(m *syntax.Model) error {
-			r.observer = newRivalObserver(m, c)
-			r.observer.boundExpiries(declared)
-			return r.observer.hurryTrusted()
-		},
-	})
-	if err == nil {
-		work := int64(budget.Takeover)
-		if c.Request.MaxStates > 0 {
-			work = limits.Unlimited
-		}
-		r.oracle, err = limits.NewPlainSurvey(ctx, c, work).AddOracle(observed)
-	}
-	if err != nil {
-		r.obstacle = unsearchable(err.Error())
-	}
-	return r
+	return &Rival{ctx: ctx, check: c, declared: declared}
 }
 
-// lackForTakeover returns what a check lacks for any search of a takeover, or nil.
-func lackForTakeover(c *plan.Plan) *checker.Gap {
-	believes := subject.Believes(c.Model)
-	switch {
-	case believes == nil || subject.Holds(c.Model) == nil:
-		return modelGap("the model does not say who has the lock, so no takeover was checked",
-			"give it the functions `holds(c)` and `believes(c)`, and mark both `--! observe`")
-	case believes.Params[0].Type.Count() < 2:
-		return modelGap("one client has no rival that could take over", "check at least two clients")
-	case !slices.Contains(c.Model.FaultKinds(), "crash"):
-		return noCrash()
+// WithThirdClient returns short searches in which two waiters can race, or nil unless r has two clients by
+// default, and its model allows three.
+func (r *Rival) WithThirdClient() *Rival {
+	three, isHidden := r.check.ThirdClient()
+	if _, most := subject.ClientRange(r.check.Target.Peek(), r.check.FlagOf("clients")); !isHidden || most < 3 {
+		return nil
 	}
-	return nil
+	return &Rival{ctx: r.ctx, check: r.check, declared: r.declared, third: &three}
+}
+
+// params returns those in which the searches differ from the user's check.
+func (r *Rival) params() map[string]string {
+	if r.third == nil {
+		return nil
+	}
+	return r.third.Params
 }
 
 func clientType(c *plan.Plan) string { return subject.Believes(c.Model).Params[0].Type.String() }
 
+// prepare adds the observer, unless an earlier search has.
+func (r *Rival) prepare() error {
+	if r.oracle != nil {
+		return nil
+	}
+	observed, err := r.check.With(plan.Change{
+		Timed:      true,
+		Faults:     oneCrash,
+		Params:     r.params(),
+		Properties: []string{isLate, forcesLock},
+		Extend: func(m *syntax.Model) error {
+			r.observer = newObserver(m, r.check)
+			r.observer.boundExpiries(r.declared)
+			return r.observer.hurryTrusted()
+		},
+	})
+	if err != nil {
+		return err
+	}
+	oracle, err := limits.NewPlainSurvey(r.ctx, r.check, 0).AddOracle(observed)
+	if err == nil {
+		r.oracle = oracle
+	}
+	return err
+}
+
+// work returns the budget of [Rival.Within].
+func (r *Rival) work() int64 {
+	switch {
+	case r.third != nil:
+		return budget.TakeoverExtraClient
+	case r.check.Request.MaxStates > 0:
+		return limits.Unlimited
+	}
+	return budget.Takeover
+}
+
 // Within decides whether a rival has the lock no later than wait after the crash.
 func (r *Rival) Within(wait time.Duration) Takeover {
-	if r.obstacle != nil {
-		return Takeover{Gap: r.obstacle}
+	if lack := lackForTakeover(r.check); lack != nil {
+		return Takeover{Gap: lack}
 	}
+	if err := r.prepare(); err != nil {
+		return Takeover{Gap: unsearchable(err)}
+	}
+
+	r.oracle.Left = r.work()
 	_, res, err := r.oracle.Result(r.durations(wait))
 	if timed.IsTimelock(err) && r.slack == 0 {
 		r.slack = loopSlack
@@ -123,33 +143,40 @@ func (r *Rival) Within(wait time.Duration) Takeover {
 	case r.ctx.Err() != nil:
 		return Takeover{Limit: r.oracle.Interruption(r.ctx)}
 	case err != nil:
-		return Takeover{Gap: unsearchable(err.Error())}
+		return Takeover{Gap: unsearchable(err)}
 	case res == nil:
 		return Takeover{Gap: modelGap("the durations span too wide a range for the search of a takeover", "round the finest or shorten the longest")}
 	case res.Verdict == checker.Unsafe:
-		return Takeover{Gap: r.explain(res)}
-	case res.Verdict != checker.Safe && r.oracle.Left < 0:
-		return Takeover{Gap: modelGap("the search for a takeover is too large", "give retries and polls a longer interval, or allow more with --max-states")}
+		return r.explain(res)
+	case res.Verdict != checker.Safe && r.hasRunOut(res):
+		return Takeover{Gap: tooLarge()}
 	case res.Verdict != checker.Safe:
 		return Takeover{Limit: res.Limit}
-	case r.observer.missesCrashes:
-		return Takeover{Gap: modelGap("a rule for a crash does not say which client it strikes", "give each such rule exactly one client as a parameter")}
-	case r.taken(res, crashes) == nil:
-		return Takeover{Gap: noCrash()}
+	case r.observer.unfollowed != nil:
+		return Takeover{Gap: lacksVictim(r.observer.unfollowed)}
+	case r.taken(res, strikesHolder) == nil:
+		return Takeover{Gap: noHolderCrashes(r.observer.crashes)}
 	}
 
 	hurried := r.taken(res, hurries)
 	return Takeover{
+		Own:            describeSteps(r.ownSteps(res), step.name),
 		Hurried:        describeSteps(hurried, step.name),
 		HurriedRequest: slices.ContainsFunc(hurried, func(s step) bool { return s.requests }),
 		Slack:          r.slack,
 	}
 }
 
+// hasRunOut reports whether an unfinished search has used up its budget. For a client that the user did not
+// ask for, the limits on states and depth count as a budget too.
+func (r *Rival) hasRunOut(res *checker.Result) bool {
+	return r.oracle.Left < 0 || r.third != nil && !res.CutShort()
+}
+
 // Longest returns the time of the slowest takeover, or least if that is more. Every takeover must be
 // [Rival.Within] most. If the searches get too large, it returns the best bound so far.
 func (r *Rival) Longest(least, most time.Duration) time.Duration {
-	r.oracle.Left = budget.TakeoverRun
+	r.oracle.Left = budget.LongestTakeover
 	suffices := func(wait time.Duration) bool { return r.oracle.At(r.durations(wait)) == sweep.Safe }
 	if least >= most || suffices(least) {
 		return least
@@ -170,67 +197,39 @@ func (r *Rival) Longest(least, most time.Duration) time.Duration {
 
 func (r *Rival) durations(wait time.Duration) map[string]*big.Rat {
 	return map[string]*big.Rat{
-		overdueFlag: big.NewRat(int64(wait+time.Millisecond), 1),
-		slackFlag:   big.NewRat(int64(r.slack), 1),
+		waitFlag:  big.NewRat(int64(wait+time.Millisecond), 1),
+		slackFlag: big.NewRat(int64(r.slack), 1),
 	}
 }
 
 // taken returns the steps whose added rule for some purpose has fired in a search.
 func (r *Rival) taken(res *checker.Result, why purpose) (steps []step) {
 	for _, added := range r.observer.added {
-		hasFired := func(count checker.RuleCount) bool { return count.Name == added.name && count.Taken > 0 }
-		if added.purpose == why && slices.ContainsFunc(res.Rules, hasFired) {
+		if added.purpose == why && hasFired(res, added.name) {
 			steps = append(steps, added.about)
 		}
 	}
 	return steps
 }
 
-func describeSteps(steps []step, describe func(step) string) (all []string) {
-	for _, s := range steps {
-		if text := describe(s); !slices.Contains(all, text) {
-			all = append(all, text)
+// ownSteps returns the steps that a search has taken for a client's own. One that never fired was not
+// stopped either, because a client may restart at any time.
+func (r *Rival) ownSteps(res *checker.Result) (steps []step) {
+	for _, s := range r.observer.steps {
+		if s.owner == byClient && hasFired(res, s.Title) {
+			steps = append(steps, s)
 		}
 	}
+	return steps
+}
+
+func hasFired(res *checker.Result, rule string) bool {
+	return slices.ContainsFunc(res.Rules, func(count checker.RuleCount) bool { return count.Name == rule && count.Taken > 0 })
+}
+
+func describeSteps(steps []step, describe func(step) string) (all []string) {
+	for _, s := range steps {
+		all = union(all, []string{describe(s)})
+	}
 	return all
-}
-
-// explain says what to change in a model whose search has a violation.
-func (r *Rival) explain(res *checker.Result) *checker.Gap {
-	if slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Decision == checker.Violated && report.FailsStep(p) }) {
-		return modelGap("a step fails in the search for a takeover", "see why with --timing bounded --faults crash, and let `holds` and `believes` always return a value")
-	}
-	if forced := propertyOf(res, forcesLock).Trace; forced != nil {
-		last := forced.Steps[len(forced.Steps)-1].Rule
-		i := slices.IndexFunc(r.observer.added, func(added addedRule) bool { return added.name == last })
-		return modelGap(r.observer.added[i].about.place()+" can free a dead holder's lock before any rule with `role expire` has fired",
-			"mark it `optional` if an operator takes it, or else give it a delay with an upper bound")
-	}
-
-	places := func(steps []step) string { return phrase.And(describeSteps(steps, step.place)) }
-	if open := r.taken(res, awaitsBound); open != nil {
-		return lacksBound(open, places(open))
-	}
-	if own := r.taken(res, awaitsRestart); own != nil {
-		return modelGap("the takeover may wait for "+places(own)+", but the crashed client may stay down",
-			"if the service takes that step, label it as with `line S2`")
-	}
-	if r.slack > 0 {
-		return modelGap("the takeover is late if each step of a rival's loop takes 1s",
-			"give an upper bound to the delay of "+places(r.taken(res, hurries)))
-	}
-	return modelGap("in some run no rival has the lock in time, perhaps because none asks for it",
-		"let every client keep asking, and leave only by an `optional` rule that calls note_leave")
-}
-
-// lacksBound returns the gap for steps without an upper bound, for which a takeover may wait.
-func lacksBound(open []step, places string) *checker.Gap {
-	gap := modelGap("the takeover may wait for ever for "+places, "give that rule a delay with an upper bound")
-	if len(open) > 1 {
-		gap.Fix = "give each rule that it needs a delay with an upper bound"
-	}
-	if slices.ContainsFunc(open, func(s step) bool { return s.Ann.Optional }) {
-		gap.Fix += ", and remove `optional` if the step is sure to come"
-	}
-	return gap
 }

@@ -103,7 +103,6 @@ func watches(more string) edit {
 func handsOver(notices, annotation string) edit {
 	return slices.Concat(phases("waiting"), variables("woken: array [client] of boolean;", "clear woken;"), onReset("woken[c] := false;"),
 		edit{
-			"& phase[c] != done; end;", "& phase[c] != done & phase[c] != waiting; end;",
 			"begin return believes(c);", "begin return in_job(c);",
 			"then undefine holder; end;", "then undefine holder; for d: client do woken[d] := phase[d] = waiting; end; end;",
 		},
@@ -144,9 +143,9 @@ func TestTakeoverByARival(t *testing.T) {
 		{"a retry every 8.001s", retryWithin("8001ms"), unsafe, ""},
 		{"a waiter gives up, and asks again at any time", givesUp("delay [0, inf)"), open, "for ever for TryAgain (m.murphi:"},
 		{"the restarted holder deletes its row", cleansUp("runs(c, idle)"), unsafe, ""},
-		{"the same, without has_left", cleansUp("phase[c] = idle"), open, "wait for CleanUp"},
+		{"the same, without has_left", cleansUp("phase[c] = idle"), open, "who takes CleanUp (m.murphi:"},
 		{"the same, through a function", slices.Concat(cleansUp("rests(c)"),
-			edit{"procedure send", "function rests(c: client): boolean; begin return phase[c] = idle; end;\nprocedure send"}), open, "wait for CleanUp"},
+			edit{"procedure send", "function rests(c: client): boolean; begin return phase[c] = idle; end;\nprocedure send"}), open, "who takes CleanUp (m.murphi:"},
 		{"the service deletes the row of a closed connection", slices.Concat(expiresIn90s, rules(`rule "Drop"  --! line S2 delay [0, 5s]
 			phase[c] = idle & holds(c) & !in_flight(c) ==> begin undefine holder; note_expiry(c); end;`)), safe, "32s"},
 		{"a sidecar renews until its client restarts", slices.Concat(variables("orphan: array [client] of boolean;", "clear orphan;"),
@@ -243,7 +242,7 @@ func TestSparePermitIsNoTakeover(t *testing.T) {
 	}
 }
 
-// The restarted holder may join the queue again, but the search gives it no grant.
+// The restarted holder may join the queue again, and then gets its turn.
 func TestVictimInAQueueIsNoFinding(t *testing.T) {
 	queues := slices.Concat(variables("first: client;", ""), acquiresIf("runs(c, idle) & isundefined(holder) & (isundefined(first) | first = c)"),
 		onGrant("undefine first;"), onReset("if !isundefined(first) & first = c then undefine first; end;"),

@@ -1,63 +1,93 @@
 package takeover
 
 import (
-	"context"
-	"errors"
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/timed"
 	"lockcheck/model/murphi/syntax"
 )
 
 // This file looks for a takeover that is late although no step without an upper bound is slow.
 
-// SlowRival returns a run in which no rival has the lock at wait after the crash, although one wants it.
-// It returns nil if it finds none, and also the user's limit or interrupt if that has ended the search.
-func SlowRival(ctx context.Context, c *plan.Plan, wait time.Duration) (*MissedTakeover, *checker.Limit) {
-	required := c.Request.MaxFailover
-	if required == "" {
-		required = wait.String()
-	}
-	check, err := slowRivalCheck(c, (wait + time.Millisecond).String(), required)
-	if err != nil {
-		return nil, nil
-	}
-	answer := check.Try(ctx, plan.Change{}, plan.Effort{Budget: budget.SlowTakeover, First: true})
-	res, err := answer.Result, answer.Err
-	switch {
-	case err != nil: // such as hurried steps that stop time
-		return nil, nil
-	case propertyOf(res, subject.FailsOver).Decision == checker.Violated:
-		missed := *res
-		missed.Limit = nil // the violation is decided, whatever ended the search
-		missed.Covers = nil
-		return &MissedTakeover{Check: check, Result: &missed}, nil
-	case !res.CutShort():
-		return nil, nil
-	}
-	return nil, res.Limit
+// A SlowRun is the answer of [Rival.SlowRun].
+type SlowRun struct {
+	Found bool
+	// Shown has the run. It is nil if the model cannot show it, as with a property fails-over of its own.
+	Shown *MissedTakeover
+	// OfOtherClient says that the client that crashes does not hold the lock.
+	OfOtherClient bool
+	// Varied says how the run differs from the defaults of the check, or is nil.
+	Varied *checker.Variation
+
+	Limit  *checker.Limit // the user's limit or interrupt that ended the search
+	ranOut bool
 }
 
-// slowRivalCheck returns the check whose property fails-over such a run violates.
-func slowRivalCheck(c *plan.Plan, overdue, required string) (*plan.Plan, error) {
-	if hasProperty(c.Model, subject.FailsOver) {
-		return c, errOwnProperty
+// SlowRun looks for a run in which no rival has the lock at wait after the crash, although one wants it.
+func (r *Rival) SlowRun(wait time.Duration) SlowRun {
+	if lackForTakeover(r.check) != nil {
+		return SlowRun{}
 	}
-	if lack := lackForTakeover(c); lack != nil {
-		return c, errors.New(lack.Why)
+
+	deadline := wait + time.Millisecond
+	answer, o := r.searchEagerly(deadline, false)
+	if timed.IsTimelock(answer.Err) {
+		// The run must be later than the slack of all hurried steps together could make it.
+		deadline += time.Duration(len(o.added)) * loopSlack
+		answer, o = r.searchEagerly(deadline, true)
 	}
-	return c.With(plan.Change{
+
+	switch {
+	case answer.Violates(isLate):
+		late := propertyOf(answer.Result, isLate).Trace
+		return SlowRun{Found: true, Shown: r.show(answer, o, deadline), OfOtherClient: !o.victimHeld(late), Varied: r.third}
+	case answer.Outcome() == plan.CutShort:
+		return SlowRun{Limit: answer.Limit}
+	}
+	return SlowRun{ranOut: answer.Outcome() == plan.TooLarge}
+}
+
+func (r *Rival) searchEagerly(deadline time.Duration, withSlack bool) (answer plan.Answer, o *observer) {
+	change := plan.Change{
 		Task:       "a rival that takes over late",
 		Timed:      true,
 		Safety:     true,
-		Faults:     OneCrash,
-		Properties: []string{subject.FailsOver},
-		Durations:  map[string]string{overdueFlag: overdue, requiredFlag: required},
+		Faults:     oneCrash,
+		Params:     r.params(),
+		Properties: []string{isLate},
+		Durations:  map[string]string{waitFlag: deadline.String()},
 		Extend: func(m *syntax.Model) error {
-			return newRivalObserver(m, c).hurryAll()
+			o = newObserver(m, r.check)
+			return o.hurryAll(withSlack)
 		},
-	})
+	}
+
+	effort := plan.Effort{Budget: budget.SlowTakeover, First: true}
+	switch {
+	case r.third != nil:
+		effort.Budget = budget.ExtraClient
+		effort.MaxZonesOfState = budget.ZonesOfState
+	case r.check.Request.MaxStates > 0:
+		effort.Budget = budget.Size{}
+	}
+	answer = r.check.Try(r.ctx, change, effort)
+	return answer, o
+}
+
+// victimHeld reports whether the client that crashes in a late run has the lock at that moment.
+func (o *observer) victimHeld(late *checker.Trace) bool {
+	crash, victim := o.crashIn(late)
+	before := late.Start
+	if crash > 0 {
+		before = late.Steps[crash-1].State
+	}
+	for _, seen := range before.Observed {
+		if seen.Func == "holds" && seen.Arg == victim {
+			return seen.Value == "true"
+		}
+	}
+	return false
 }

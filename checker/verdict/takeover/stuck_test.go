@@ -11,10 +11,9 @@ import (
 	"lockcheck/model/effort"
 )
 
-// In each lock here, other clients take or free a dead holder's lock, so it is also searched without its delays.
+// In each lock here, other clients take or free a dead holder's lock, and a crash may block it for good.
 func TestCrashThatLeavesTheLockStuck(t *testing.T) {
 	const (
-		stuck  = "blocked for good"
 		late   = "more than 40s"
 		inTime = "blocked for 32s"
 		open   = "unknown"
@@ -51,24 +50,24 @@ func TestCrashThatLeavesTheLockStuck(t *testing.T) {
 		want  string // in the figure
 		level effort.Level
 	}{
-		{"a waiter steals, and the expiry is set later", broken, "", stuck, effort.Quick},
-		{"a waiter polls for a day", slices.Concat(plantest.ExpirySetLater(), polls), "max-failover=24h", stuck, effort.Standard},
+		{"a waiter steals, and the expiry is set later", broken, "", late, effort.Quick},
+		{"a waiter polls for a day", slices.Concat(plantest.ExpirySetLater(), polls), "max-failover=24h", "more than 24h", effort.Standard},
 		{"a dead client never leaves", slices.Concat(steals, staysDead), "", inTime, effort.Quick},
 		{"a dead client has no rival", slices.Concat(steals, staysDead), "clients=1", open, effort.Quick},
 		{"the row expires only in a timed check", slices.Concat(steals, expiresOnlyInTime), "", inTime, effort.Quick},
-		{"the run is just possible in time", closesIf(isOrphaned, "[32s, inf)"), "", stuck, effort.Quick},
+		{"the run is just possible in time", closesIf(isOrphaned, "[32s, inf)"), "", late, effort.Quick},
 		{"the row always expires before that run", closesIf(isOrphaned, "[33s, inf)"), "", inTime, effort.Quick},
-		{"a longer lease allows that run", closesIf(isOrphaned, "[33s, inf)"), "ttl=31s", stuck, effort.Quick},
+		{"a longer lease allows that run", closesIf(isOrphaned, "[33s, inf)"), "ttl=31s", late, effort.Quick},
 		{"it is stuck without a crash too", closesIf("believes(c)", "[1s, inf)"), "", late, effort.Quick},
 		{"an assertion fails without the delays", slices.Concat(broken, failsEarly), "", late, effort.Quick},
-		{"the model has its own fails-over", slices.Concat(broken, ownProperty), "", open, effort.Quick},
+		{"the model has its own fails-over", slices.Concat(broken, ownProperty), "", late, effort.Quick},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			effort.SkipBelow(t, c.level)
 			plan := plantest.Plan(plantest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
 			required := plantest.Must(verdict.Check(t.Context(), plan)).Requirements[0]
 			isMissed := required.Verdict == checker.Unsafe
-			if isMissed != (c.want == stuck || c.want == late) || !strings.Contains(required.Figure, c.want) {
+			if isMissed != strings.HasPrefix(c.want, "more than") || !strings.Contains(required.Figure, c.want) {
 				t.Errorf("got %v: %s\nwant %q", required.Verdict, required.Figure, c.want)
 			}
 		})

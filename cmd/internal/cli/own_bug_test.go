@@ -48,10 +48,10 @@ func TestTakeoverThatNeverHappensIsAViolation(t *testing.T) {
 	// A waiter that may stop retrying lets the lease expire in some runs, but not in the slowest.
 	irregular := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, inf)")...)
 	for _, c := range []timingCase{
-		{check, cli.ExitUnsafe, "the crashed holder's lock still stands", blocked},
+		{check, cli.ExitUnsafe, "no other client has taken over yet", blocked},
 		{"compare FILE --no-cache --fencing --max-failover 40s --expect safe", cli.ExitUnsafe, "more than 40s", ""},
 		{"threshold FILE --fencing --max-failover 40s", cli.ExitUnsafe, "your settings do not meet", ""},
-		{"graph FILE --fencing --max-failover 40s", cli.ExitOK, "still stands", "still blocked"},
+		{"graph FILE --fencing --max-failover 40s", cli.ExitOK, "taken over yet", "still blocked"},
 	} {
 		c.check(t, irregular)
 	}
@@ -74,7 +74,7 @@ func TestUndecidedTakeoverIsNeverSafe(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.HeartbeatFile, retriesExtendTheLease("[1s, 1s]")...)
 	statuses := map[cli.Exit]bool{}
-	for states := 40; states <= 640; states += states / 2 {
+	for states := 40; states <= 1600; states += states / 2 {
 		got := clitest.Run(t, "check", file, "--fencing", "--max-failover", "40s", "--brief", "--max-states", strconv.Itoa(states))
 		if got.Exit == cli.ExitOK || got.Exit == cli.ExitUsage {
 			t.Errorf("with %d states: %+v", states, got)

@@ -88,6 +88,7 @@ func Parse(name string, data []byte, property string) (*Recording, error) {
 	if err = cmp.Or(*root.err, err, r.checkTimes()); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
+	r.migrateTakeover()
 	return r, nil
 }
 

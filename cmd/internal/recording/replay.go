@@ -71,6 +71,10 @@ func (r *Recording) Replay(t *plan.Target, warn func(string)) (*report.Report, e
 // of an ordinal records a run with plain tokens, so it tries those too. So it does with the rules of a
 // timed check, whose stuck run is recorded without times.
 func (r *Recording) replayOn(t *plan.Target, s strictness) (*report.Report, error) {
+	if r.isOldTakeover() { // today's observer has other variables and words
+		s = min(s, sameValues)
+	}
+
 	var first error
 	variants := append([]*plan.Target{t}, t.PlainVariants()...)
 	if r.property == words.Recoverable {

@@ -19,7 +19,7 @@ import (
 	"lockcheck/out"
 )
 
-// All recordings in testdata were written by lockcheck 0.1.0.
+// The recordings in testdata were written by lockcheck 0.1.0, unless their folder names another release.
 func read(t testing.TB, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("testdata", name))

@@ -79,6 +79,7 @@ type VarDecl struct {
 	Doc     string // the description after the owner
 	Role    string // annotation role
 	Budget  string // set by Configure: the kind of fault that it counts down
+	Hidden  bool   // set by an analysis that adds the variable for itself: no trace shows it
 
 	// Set by Check.
 	Type   *Type

@@ -142,6 +142,9 @@ func missedRequirement(q report.Requirement) string {
 	if q.Flag == "outage" {
 		return "the holder can lose the lock in an outage of " + q.Value
 	}
+	if q.Availability != nil && q.Availability.WorstWait().OfOtherClient {
+		return "a client's crash can block the lock for more than " + q.Value
+	}
 	return "taking over from a dead holder can take more than " + q.Value
 }
 

@@ -184,8 +184,6 @@ func stopNames(stops []report.Stop) string {
 // says that the application does the retrying, so that its interval adds to the wait.
 func waitText(w report.Wait, ownRetry bool) string {
 	switch {
-	case w.Stuck:
-		return "the others can stay blocked for good"
 	case w.Never:
 		return "the lock stays blocked until someone deletes it"
 	case w.Exceeds != "":

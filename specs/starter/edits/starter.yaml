@@ -589,7 +589,6 @@
   replace:
     - ["idle, working", "idle, granted, working"]
     - ["phase[c] := working;", "phase[c] := granted;"]
-    - ["phase[c] != done;", "phase[c] != done & phase[c] != granted;"]
     - - "  rule \"Work\""
       - |-
         rule "Reply"  --! line C6

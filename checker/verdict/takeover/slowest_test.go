@@ -14,7 +14,6 @@ import (
 func TestSlowestTakeover(t *testing.T) {
 	const (
 		late   = "blocked for more than 40s"
-		stuck  = "blocked for good"
 		inTime = "blocked for 32s."
 		open   = "unknown: "
 		awaits = open + "the takeover may wait for ever for "
@@ -57,7 +56,6 @@ func TestSlowestTakeover(t *testing.T) {
 	}
 	openExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, inf)"}
 	slowExpiry := []string{"[TTL - SKEW, TTL + SKEW]", "[TTL - SKEW, TTL + SKEW + 30s]"}
-	withoutStuckSearch := []string{"-- Hazards.", "invariant \"fails-over\" true;\n-- Hazards."} // which needs that name
 	requests := []string{`  rule "Write"`, `rule "Ask" runs(c, idle) & !has_requested[c] ==> begin note_request(c); end;
 		rule "Write"`}
 	flag := func(name string) []string {
@@ -108,7 +106,7 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the owner must acquire again, and the expiry is set later", slices.Concat(promptOwner, plantest.ExpirySetLater()), "", late},
 		{"the same, and only note_grant marks an acquire", slices.Concat(promptOwner, withoutRole, plantest.ExpirySetLater()), "", late},
 		{"the owner must acquire again, and a reply reports the grant", slices.Concat(promptOwner, grantByReply), "", awaits + "Reply"},
-		{"the expiry hands the row to a waiter, which may be its restarted holder", handsOver, "", open},
+		{"the expiry hands the row to a waiter, which may be its restarted holder", handsOver, "", inTime},
 
 		{"unedited", nil, "", inTime},
 		{"a dead client believes", staysDead, "", inTime},
@@ -120,7 +118,7 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the service frees an expired row on request", slices.Concat(marks, freesOnRequest), "", awaits + "Ask"},
 		{"the service may suspend the expiry", suspendsExpiry, "", awaits + "Compact"},
 		{"the crash has another parameter first", slices.Concat(plantest.ExpirySetLater(), crashWith("b: boolean; w: worker", "w")), "", late},
-		{"the crash has two clients", slices.Concat(plantest.ExpirySetLater(), crashWith("w: worker; d: client", "d")), "", stuck},
+		{"the crash has two clients", slices.Concat(plantest.ExpirySetLater(), crashWith("w: worker; d: client", "d")), "", late},
 		{"heartbeats go on until the release", []string{"begin return believes(c);", "begin return in_job(c);"}, "", inTime},
 		{"a waiter need not wait for the sweep", slices.Concat(steals, deletes("[0, 60s]")), "", inTime},
 		{"an expiry without a bound precedes a prompt sweep", slices.Concat(marks, openExpiry, deletes("[0, 1s]")), "", awaits + "Expire"},
@@ -132,8 +130,6 @@ func TestSlowestTakeover(t *testing.T) {
 		}, "", inTime},
 		{"holds is not observed", []string{"holds(c: client): boolean;  --! observe", "holds(c: client): boolean;"}, "", open + "the model does not say who"},
 		{"nobody could steal", steals, "clients=1", open + "one client has no rival"},
-		{"a day of polls", slices.Concat(plantest.ExpirySetLater(), withoutStuckSearch, plantest.WithRules("--! delay [1s, 1s]\n"+`rule "Poll" runs(c, idle) ==> begin end;`)),
-			"max-failover=24h", open},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if i >= 11 {
@@ -143,7 +139,7 @@ func TestSlowestTakeover(t *testing.T) {
 			r := plantest.Must(verdict.Check(t.Context(), plan))
 			verdict := checker.Safe
 			switch {
-			case c.want == late || c.want == stuck:
+			case c.want == late:
 				verdict = checker.Unsafe
 			case strings.HasPrefix(c.want, open):
 				verdict = checker.Incomplete
