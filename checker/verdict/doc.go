@@ -11,12 +11,12 @@
 //  4. If a search has stopped at a size, lost data under few faults: withSingleFaults.
 //  5. After a violation, the flag that causes it: [Attribute].
 //  6. With "--clients any", the proof, and a stuck lock with up to three clients: generalize.
-//  7. Whether the searches have tested the request: [Gaps].
+//  7. Whether the searches have tested the request, with an unreached hazard or clock jump: [Gaps].
 //  8. A third client, fenced reads, a stuck lock and a long job: the table in defaults.go.
 //
 // With --outage or --max-failover, package availability follows, and asks package takeover about a user's
-// model. A search that ends at one of our budgets continues in package fallback. Package assumption changes no
-// verdict; it finds out which assumptions a SAFE does without.
+// model. A search that ends at one of our budgets continues in package fallback. Package assumption tells
+// [Gaps] why a clock jump never occurs, and the report whether a SAFE needs the work to fit the lease.
 //
 // # From evidence to a verdict
 //
