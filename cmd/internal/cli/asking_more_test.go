@@ -185,7 +185,7 @@ func TestCopiesOfFencedLocksStaySafe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	isOther := func(e specs.Entry) bool { return e.Params["guard"] != "fencing" || e.Verdict != "safe" }
+	isOther := func(e specs.Entry) bool { return e.Params["guard"] != "reject-lower" || e.Verdict != "safe" }
 	fenced := slices.DeleteFunc(slices.Clone(entries), isOther)
 	t.Chdir(t.TempDir())
 
