@@ -42,12 +42,23 @@ func addFaultless(ctx context.Context, check *plan.Plan, r *report.Report) error
 	}
 	for _, change := range changes {
 		run, err := runViolating(ctx, check, change, property)
+		if run != nil && isRuledOutInTime(check, r, run.Violation()) {
+			r.Faultless = report.Claim{}
+			return nil
+		}
 		if run != nil || err != nil {
 			r.FaultlessRun = run
 			return err
 		}
 	}
 	return nil
+}
+
+// isRuledOutInTime reports whether a report shows a stuck lock behind a timed check, whose durations do
+// not allow the run of another violation.
+func isRuledOutInTime(check *plan.Plan, r *report.Report, other *checker.PropertyResult) bool {
+	isBehindTimedCheck := r.Result.Varied != nil && r.Result.Varied.Stuck
+	return isBehindTimedCheck && !check.IsStuckInTime(other.Trace, other.Name)
 }
 
 // runViolating returns the report of a changed check that shows a violation of the property, or nil.

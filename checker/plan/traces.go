@@ -4,9 +4,6 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/engine"
-	"lockcheck/checker/plan/budget"
-	"lockcheck/model/interpreter"
 )
 
 // TracePlan returns the plan on whose model the traces of res run. That is p,
@@ -67,24 +64,4 @@ func (p *Plan) Replay(violation checker.PropertyResult) (_ checker.PropertyResul
 // violates the named leads-to property.
 func (p *Plan) ConfirmLoop(property string, t *checker.Trace) (*checker.Trace, error) {
 	return p.fairness.confirmLoop(property, t)
-}
-
-// IsPossibleInTime reports whether some times for the steps of an untimed run keep all of the plan's delays.
-func (p *Plan) IsPossibleInTime(t *checker.Trace) bool {
-	run, err := engine.Replay(t, p.Model, p.Ranks)
-	return err == nil && run.SpreadTimes(p.Settings.Delay) != nil
-}
-
-// StaysStuckInTime reports whether an untimed run that violates a liveness property also ends stuck
-// with the rules and the delays of a timed check. It reports false if a short search cannot tell.
-func (p *Plan) StaysStuckInTime(t *checker.Trace, property string) bool {
-	run, replayErr := engine.Replay(t, p.Model, p.Ranks)
-	timed, err := p.With(Change{TimedRules: true, Advisory: true})
-	if replayErr != nil || err != nil {
-		return false
-	}
-	return run.StaysStuck(interpreter.Recovery{
-		Timed: timed.Model, Property: property, Delay: timed.Settings.Delay,
-		MaxStates: int(budget.Recovery.States), MaxTimedStates: int(budget.Recovery.Zones),
-	})
 }

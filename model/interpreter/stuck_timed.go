@@ -27,15 +27,15 @@ type Recovery struct {
 // All clocks start at 0, and a step is taken when its clock reaches a bound or right after another step. So
 // a recovery that needs a luckier timing does not count.
 func (run *Run) StaysStuck(r Recovery) bool {
-	s := &tickSearch{timedGraph: newTimedGraph(r.Timed, run.machine.ranks, []string{}), seen: map[string]bool{}}
-	s.result = s.blank()
-	i := slices.IndexFunc(r.Timed.Properties, func(p *syntax.Rule) bool { return p.Title == r.Property })
+	s, property := r.newSearch(run.machine.ranks, (*syntax.Rule).Reliable)
+	if s == nil {
+		return false
+	}
 	hasSameState := slices.Equal(s.offset, run.machine.offset) && s.cells == run.machine.cells
-	if i < 0 || !hasSameState || len(r.Timed.Rules) != len(run.machine.model.Rules) || !s.setReliableBounds(r.Delay) {
+	if !hasSameState || len(r.Timed.Rules) != len(run.machine.model.Rules) {
 		return false
 	}
 
-	property := r.Timed.Properties[i]
 	start := s.place(s.node(run.endIn(s.machine)))
 	goals := s.instances(property, start.node.cells)
 	isTested := map[*timedNode]bool{}
@@ -46,7 +46,7 @@ func (run *Run) StaysStuck(r Recovery) bool {
 			isTested[node] = true
 			goals = slices.DeleteFunc(goals, func(args []int64) bool { return s.meets(property, args, node.cells) })
 		}
-		if len(goals) == 0 || len(s.found) > r.MaxStates || len(s.seen) > r.MaxTimedStates {
+		if len(goals) == 0 || r.isExceeded(s) {
 			return false
 		}
 		s.stepReliably(state)
@@ -76,21 +76,32 @@ func (run *Run) endIn(other *machine) []cell {
 	return slices.Clone(f.after)
 }
 
-// setReliableBounds sets the bounds in milliseconds, and reports whether they fit. A step that may never
-// come is never due.
-func (s *tickSearch) setReliableBounds(delay func(*syntax.Rule) murphi.Delay) bool {
+// newSearch returns a search in milliseconds in which only some rules keep their bounds, and the property.
+// The search is nil if the model lacks that, or a bound does not fit.
+func (r Recovery) newSearch(ranks bool, isBounded func(*syntax.Rule) bool) (*tickSearch, *syntax.Rule) {
+	i := slices.IndexFunc(r.Timed.Properties, func(p *syntax.Rule) bool { return p.Title == r.Property })
+	if i < 0 {
+		return nil, nil
+	}
+
+	s := &tickSearch{timedGraph: newTimedGraph(r.Timed, ranks, []string{}), seen: map[string]bool{}}
+	s.result = s.blank()
 	tick := big.NewRat(int64(time.Millisecond), 1)
 	for _, rule := range s.model.Rules {
-		b, err := boundsInTicks(rule, delay(rule), tick)
+		b, err := boundsInTicks(rule, r.Delay(rule), tick)
 		if err != nil {
-			return false
+			return nil, nil
 		}
-		if !rule.Reliable() {
+		if !isBounded(rule) {
 			b = ticks{}
 		}
 		s.bounds = append(s.bounds, b)
 	}
-	return true
+	return s, r.Timed.Properties[i]
+}
+
+func (r Recovery) isExceeded(s *tickSearch) bool {
+	return len(s.found) > r.MaxStates || len(s.seen) > r.MaxTimedStates
 }
 
 // stepReliably is [tickSearch.step] without the faults and the optional steps.

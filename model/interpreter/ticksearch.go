@@ -95,21 +95,26 @@ func (s *tickSearch) step(state string) {
 	p := s.placeOf(state)
 	s.result.reach(p.node.guards, s.events)
 	for i := range p.moves {
-		m := &p.moves[i]
-		if m.from != nil && value(state, m.from.clock) < m.from.ticks {
-			continue
-		}
-		e := s.effect(p.node, m.try)
-		s.result.violate(e.violated, s.events)
-		s.result.reach(e.covered, s.events)
-		if e.to == nil {
-			continue
-		}
-		if m.to == nil {
-			s.lead(p, m, e.to)
-		}
-		s.visit(s.after(state, m))
+		s.take(state, &p.moves[i])
 	}
+}
+
+// take takes one step from a timed state, if its clock allows that.
+func (s *tickSearch) take(state string, m *tickMove) {
+	if m.from != nil && value(state, m.from.clock) < m.from.ticks {
+		return
+	}
+	p := s.placeOf(state)
+	e := s.effect(p.node, m.try)
+	s.result.violate(e.violated, s.events)
+	s.result.reach(e.covered, s.events)
+	if e.to == nil {
+		return
+	}
+	if m.to == nil {
+		s.lead(p, m, e.to)
+	}
+	s.visit(s.after(state, m))
 }
 
 // after returns the timed state that a move leads to.

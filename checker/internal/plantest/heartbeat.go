@@ -60,3 +60,20 @@ func ExpiryOnlyMarks() []string {
 		"begin undefine holder; note_expiry(c); end;", "begin lapsed := true; end;",
 	}
 }
+
+// MissedExpiry returns the heartbeat starter with waiters that sleep until a release, and an expiry with the
+// given condition that wakes nobody. A release comes at once, so in time the row only expires after a pause of 18s.
+func MissedExpiry(expires string) *plan.Target {
+	return Heartbeat(
+		"idle, working,", "idle, sleeping, working,",
+		`  rule "Work"`, `rule "Sleep"  --! delay [0, inf)
+			runs(c, idle) & !isundefined(holder) & !holds(c) ==> begin phase[c] := sleeping; note_request(c); end;
+			rule "Work"`,
+		"if holds(c) then undefine holder; end;", `if holds(c) then
+			undefine holder;
+			for d: client do if phase[d] = sleeping then phase[d] := idle; end; end;
+		end;`,
+		"line C5 delay [0, inf)", "line C5 delay [0, 0]",
+		"(TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", expires,
+	)
+}

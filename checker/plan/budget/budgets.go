@@ -35,6 +35,8 @@ var (
 	// Recovery is for what can follow such a run in time. It runs in the interpreter, and counts the
 	// values of the clocks as zones.
 	Recovery = Size{States: 2_000, Zones: 200_000}
+	// StuckRun is for a stuck run that the durations allow, if they rule out the shortest. It counts likewise.
+	StuckRun = Size{States: 8_000, Zones: 200_000}
 	// Hazard is for a hazard that a SAFE has missed. Past it, the hazard may be reachable.
 	Hazard = Of(100_000)
 	// Overrun is for work that outlasts the lease.

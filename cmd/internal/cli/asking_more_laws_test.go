@@ -162,9 +162,11 @@ func (l law) exception(t *testing.T, file, pass string) string {
 
 	searched, violation := l.failure(t, file)
 	if addsTime := isTimed(l.harder) && !isTimed(l.easier); addsTime && violation.Trace.Times == nil {
-		outlastsDurations := !searched.IsPossibleInTime(violation.Trace)
-		endsInTime := violation.Kind == "liveness" && !searched.StaysStuckInTime(violation.Trace, violation.Name)
-		if outlastsDurations || endsInTime {
+		isPossible := searched.IsPossibleInTime(violation.Trace)
+		if violation.Kind == "liveness" {
+			isPossible = searched.IsStuckInTime(violation.Trace, violation.Name)
+		}
+		if !isPossible {
 			return "the durations rule the run out"
 		}
 	}
