@@ -114,7 +114,25 @@ func (c *change) readPlaces(ctx context.Context) map[pinID]bool {
 	for _, place := range places {
 		isRead[c.idOf(place)] = place.Read
 	}
+
+	// The key that fills in a placeholder is a place only while no check has its file.
+	var sources []report.Source
+	for _, req := range requests {
+		if read, err := target.Read(req); err == nil {
+			sources = append(sources, read.Sources...)
+		}
+	}
+	for _, place := range c.places {
+		givesValue := func(s report.Source) bool { return c.isSourceAt(s, place) }
+		if _, isListed := isRead[c.idOf(place)]; !isListed {
+			isRead[c.idOf(place)] = slices.ContainsFunc(sources, givesValue)
+		}
+	}
 	return isRead
+}
+
+func (c *change) isSourceAt(s report.Source, place report.Occurrence) bool {
+	return s.File == c.file && s.Line == place.Line && strings.Contains(place.Key, s.Key)
 }
 
 // obstacle says why no check can read a place, or returns "".
@@ -177,8 +195,8 @@ func (c *change) withValuesAsFlags(member int, read map[pinID]bool) (_ request.R
 	req := c.requestOf(placement{member: member, files: c.filesOf(member)}, read)
 	req.Params = maps.Clone(req.Params)
 	isChanged := func(s report.Source) bool {
-		isItsPlace := func(place report.Occurrence) bool { return place.Line == s.Line && strings.Contains(place.Key, s.Key) }
-		return s.File == c.file && s.Value != "" && req.Params[s.Option] == "" && slices.ContainsFunc(c.places, isItsPlace)
+		isItsPlace := func(place report.Occurrence) bool { return c.isSourceAt(s, place) }
+		return s.Value != "" && req.Params[s.Option] == "" && slices.ContainsFunc(c.places, isItsPlace)
 	}
 	for c.err != nil {
 		err := c.tryToRead(req)

@@ -77,12 +77,16 @@ const (
 	ofJobs     = "- {name: a, protocol: shedlock-redis, config: 'J.java#a', pause: 5s, durations: {job-time: 1m}, expect: safe}\n"
 	baseValues = "app: {lockDuration: 80s}\n"
 	bothValues = "a [values.yaml values-prod.yaml] safe"
+
+	ofSpring    = "- {name: a, protocol: shedlock-redis, config: [J.java, application.yml], pause: 5s, durations: {job-time: 1m}, expect: safe}\n"
+	withProfile = "a [J.java application.yml] safe; a with application-prod.yml [J.java application.yml application-prod.yml]"
 )
 
 var (
 	someLocks  = repository{"a.py": client + lockIn("a", "a", "60"), "old.py": client + lockIn("old", "old", "60")}
 	someValues = repository{"values.yaml": baseValues, "values-prod.yaml": "app: {lockDuration: 90s}\n"}
 	someJobs   = repository{"J.java": scheduled("a", "1h") + scheduled("b", "2h")}
+	springJob  = repository{"J.java": scheduled("a", "${jobs.hold}"), "application.yml": "jobs: {hold: 1h}\n"}
 )
 
 func TestGateJudgesAChange(t *testing.T) {
@@ -162,6 +166,19 @@ func TestGateJudgesAChange(t *testing.T) {
 		"a new job": {
 			someJobs, ofJobs + strings.ReplaceAll(strings.Replace(ofJobs, "#a", "#b", 1), "name: a", "name: b"), repository{"J.java": someJobs["J.java"] + scheduled("c", "1s")},
 			"J.java:5 unsafe", "a [J.java#a] safe; a with J.java#c [J.java#c] unsafe; b [J.java#b] safe", 1,
+		},
+		"a profile that fills in a placeholder": {
+			springJob, ofSpring, repository{"application-prod.yml": "jobs: {hold: 1s}\n"},
+			"application-prod.yml:1 unsafe", withProfile + " unsafe", 1,
+		},
+		"a harmless one": {
+			springJob, ofSpring, repository{"application-prod.yml": "jobs: {hold: 2h}\n"},
+			"application-prod.yml:1 safe", withProfile + " safe", 0,
+		},
+		"an ignored one that now fails": {
+			repository{"J.java": springJob["J.java"], "application.yml": springJob["application.yml"], "application-prod.yml": "jobs: {hold: 2h}\n"},
+			ofSpring, repository{"application-prod.yml": "jobs: {hold: 1s}\n"},
+			"application-prod.yml:1 unsafe", withProfile + " unsafe", 1,
 		},
 		"the worse of two checks": {
 			someLocks, ofLocks + strings.NewReplacer("name: a", "name: b", "5s", "20s").Replace(ofLocks), repository{"b.py": client + lockIn("b", "b", "10")},
