@@ -83,7 +83,7 @@ func (p *parser) code(text string, l *language, at place) error {
 		c.markSpreads()
 		c.addAssignments()
 		if at.key == nil {
-			c.noteStarImports()
+			c.noteReplacingImports()
 			c.addLockCalls()
 		}
 	}
@@ -241,10 +241,14 @@ func (c *source) afterType(i int) int {
 		return 0
 	}
 
+	mayBeGeneric := c.language == javascript && c.at(i-1).is("const", "let") // as in Partial<Options>
 	for ; j < i+10 && c.at(j).line == line; j++ {
-		if t := c.at(j); t.is("=") {
+		t := c.at(j)
+		if t.is("=") {
 			return j + 1
-		} else if !t.isName() && !t.is(".", "[", "]", "|") {
+		}
+		isOfType := t.isName() || t.is(".", "[", "]", "|") || mayBeGeneric && t.is("<", ">")
+		if !isOfType {
 			break
 		}
 	}

@@ -1,13 +1,18 @@
 package configfile
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // An Include is a directive with which the configuration of MySQL, PostgreSQL or Redis loads more
-// settings, a script's source, or Python's import *. Its Value is the path, or else the module.
+// settings, a script's source, or a Python import that may replace a global. Its Value is the path, or else the module.
 type Include struct {
 	Setting
 	IsFolder   bool
 	IsRequired bool // a missing file is an error
+	// Names holds the globals that an import by name replaces. It is nil for import *.
+	Names []string
 }
 
 // includeDirective leaves out HOCON's include "name", which need not exist, and may be a resource.
@@ -53,8 +58,8 @@ func (p *parser) noteSources(text string, file place) {
 	}
 }
 
-// noteStarImports records the modules in Python's "from module import *".
-func (c *source) noteStarImports() {
+// noteReplacingImports records Python's "from module import *", and each such import of a name that is assigned before it.
+func (c *source) noteReplacingImports() {
 	for i := 0; i < len(c.tokens) && c.language == python; i++ {
 		if !c.at(i).is("from") {
 			continue
@@ -62,7 +67,24 @@ func (c *source) noteStarImports() {
 		module, end := c.dotted(i+1, ".")
 		if c.at(end).is("import") && c.at(end+1).is("*") {
 			c.Includes = append(c.Includes, Include{Setting: c.file.directive("import *", c.at(i).line, module)})
+		} else if names := c.reboundByImport(i); names != nil {
+			c.Includes = append(c.Includes, Include{Setting: c.file.directive("import", c.at(i).line, module), Names: names})
 		}
 		i = max(i, end-1)
 	}
+}
+
+// reboundByImport returns the names that the import at i binds, and that the file assigns before it.
+func (c *source) reboundByImport(i int) (names []string) {
+	paths := map[string]string{}
+	c.pythonImport(i, paths)
+	for name, path := range paths {
+		uses := c.tokensByName()[name]
+		isAssigned := len(uses) > 0 && uses[0] < i && c.byToken[uses[0]] != nil
+		if isAssigned && strings.HasSuffix(path, "."+name) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }

@@ -63,7 +63,7 @@ func (all *content) add(more content) {
 	all.isShown = all.isShown && more.isShown && fits
 }
 
-// bare returns an expression without its brackets, the & of Go, and the "as const" of TypeScript.
+// bare returns an expression without its brackets, the & of Go, and TypeScript's "as" or "satisfies".
 func (c *source) bare(s span) span {
 	if c.at(s.start).is("(") && c.closers[s.start] == s.end-1 {
 		s = span{s.start + 1, s.end - 1}
@@ -71,7 +71,7 @@ func (c *source) bare(s span) span {
 	if c.language == golang && c.at(s.start).is("&") {
 		s.start++
 	}
-	return c.split(s, "as")[0]
+	return c.split(c.split(s, "as")[0], "satisfies")[0]
 }
 
 func (c *source) isNull(s span) bool { return s.end-s.start == 1 && c.at(s.start).is(nullWords...) }

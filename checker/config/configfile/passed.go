@@ -222,7 +222,8 @@ func (r *argumentReader) readKnown(arg argument) {
 	if r.isNull(arg.value) {
 		return
 	}
-	if !r.hasValue(arg.value, "false") {
+	isFalse := r.hasValue(arg.value, "false")
+	if !isFalse {
 		r.names = append(r.names, arg.name)
 	}
 	for _, i := range []int{arg.value.start - 2, arg.value.start} { // as in "name: value", "name(value)" or "{name}"
@@ -239,6 +240,7 @@ func (r *argumentReader) readKnown(arg argument) {
 		}
 	case effect.HoldsOptions:
 		r.readOptions([]argument{{value: arg.value}})
+	case effect.Option != "" && isFalse: // no wait at all, or another client's order, as in acquire(False)
 	case effect.Option != "" && arg.value.start < arg.value.end:
 		a := r.add(KnownArgument, arg.name, arg.value)
 		a.Effect = effect

@@ -140,6 +140,7 @@ var knownArguments = []scenario{
 	redisPy(pythonClient+"r.lock('a', 9, 8)", "--ttl 9s | loop: --sleep 8s"+noDoubt),
 	redisPy(heldForNow+"held.acquire(sleep=8)", "--ttl 9s | loop: --sleep 8s | a.py:5: sleep 8 counts"),
 	redisPy(heldForNow+"held.acquire(0.5)", "--ttl 9s | loop: --sleep 500ms"),
+	redisPy(heldForNow+"held.acquire(False)", "--ttl 9s | !loop"+noDoubt),
 	redisPy(heldForNow+"held.acquire(sleep=nap())", "--ttl 9s | loop: --sleep unknown"),
 	redisPy(heldForNow+"held.sleep = 8\n    held.acquire()", "--ttl 9s | loop: --sleep 8s"),
 	redisPy(heldForNow+"held.acquire(sleep=8)", "--ttl 9s | loop: --sleep 1s").with("--sleep=1"),

@@ -61,6 +61,8 @@ func TestLaterSpread(t *testing.T) {
 		js("", "{lockDuration: 9000, ...{...{...{...{...{...{}}}}}}}", "?a.ts:2:"+replaced), // too deep to follow
 		js("", "{lockDuration: 9000, ...{...{...{...{...{}}}}}}", alone),
 		js("const t = { run() {} }", "{lockDuration: 9000, ...t, concurrency: 2}", alone),
+		js("const t: Partial<Options> = {concurrency: 2}", "{lockDuration: 9000, ...t}", alone),
+		js("const t = {concurrency: 2} satisfies Options", "{lockDuration: 9000, ...t}", alone),
 		js("", "{...defaults, lockDuration: 9000}", alone),
 		js("const t = {concurrency: 2}\nt.limit = 3", "{lockDuration: 9000, ...t}", alone),
 		js("const t = {lockDuration: 9000}", "{lockDuration: 9000, ...t}", alone),
@@ -99,13 +101,18 @@ func TestStarImport(t *testing.T) {
 			beside("p/s/local.py", "LIMIT = 2").beside("p/up.py", "LIMIT = 3"),
 		one("k8s-lease", "a.py", star+"LEASE_DURATION = '60s'", "?local.py:2: | --lease-duration 60s --renew-deadline 5s.").
 			beside("local.py", "LEASE_DURATION = '6s'\nRENEW_DEADLINE = '5s'\ndef f():\n    g(retry_period='1s')"),
+		py("LOCK_TIMEOUT = 60\ntry:\n    from .local import LOCK_TIMEOUT\nexcept ImportError:\n    pass", "LOCK_TIMEOUT = 2", sets("--ttl 2s")),
+		py("LIMIT = 60\nfrom local import DEBUG, LIMIT\n"+use, "LIMIT = 2", sets("--ttl 2s")),
 
+		py("LIMIT = 60\nDEBUG = 0\nfrom local import DEBUG\n"+use, "LIMIT = 2", "--ttl 1m"+noDoubt),
+		py("LIMIT = 60\nDEBUG = 0\nfrom local import DEBUG\n"+use, "from deep import *", "--ttl 1m"+noDoubt).beside("deep.py", "LIMIT = 2"),
 		py(star+"LIMIT = 60\n"+use, "LIMIT = 2", "--ttl 1m"+noDoubt),
 		py("LIMIT = 60\n"+star+use, "LIMIT = 60\nLOCK_TIMEOUT = 2\ndef f():\n    LIMIT = 2", "--ttl 1m"+noDoubt),
 		py("LIMIT = 60\n"+star+use, "LIMIT = 2", "--ttl 5s"+noDoubt).with("--ttl=5s"),
 		py("LIMIT = 60\nfrom local import LIMITS\n"+use, "LIMIT = 2", "--ttl 1m"+noDoubt),
 		redisPy("LIMIT = 60\n"+star+use, "--ttl 1m"+notFound+noDoubt),
 		redisPy(star+"LIMIT = 60\n"+use, "--ttl 1m | !not found"),
+		redisPy("r.lock('a', timeout=60)\nfrom local import a as", "--ttl 1m | !not found"),
 		redisPy(star+"r.lock('a', timeout=60)", "--ttl 1m | !not found"),
 	)
 }
@@ -163,6 +170,9 @@ func TestSpringOrder(t *testing.T) {
 		files("application.yml application.properties", "--ttl 4s"),
 		files("application-prod.yml application.properties", "--ttl 2s"),
 		files("application-prod.yml config/application.yml", "--ttl 9s"),
+		files("config/application-prod.yml application.yml", "--ttl 9s"),
+		files("application-prod.yml src/main/resources/application.yml", "--ttl 2s"),
+		files("src/main/resources/application-prod.yml application.yml", "--ttl 1s"),
 		files("application-prod.yml bootstrap.yml", "--ttl 9s"),
 		files("values-prod.yml values.yml", "--ttl 9s | values-prod.yml:1: lockWatchdogTimeout 9000 is overridden"),
 		files("application-prod.yml application.yml lock.yml", "--ttl 9s"),
