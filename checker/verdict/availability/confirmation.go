@@ -130,7 +130,10 @@ func (c Confirmation) scope() (clauses []string) {
 	if own := c.takeover.Own; own != nil {
 		clauses = append(clauses, "a crashed client stops its own steps until it restarts, and those are "+phrase.And(own))
 	}
-	return append(clauses, "no second fault delays a takeover, and the new holder keeps the lock long enough to work")
+	return append(clauses,
+		"no second fault delays a takeover, and the new holder keeps the lock long enough to work",
+		"a crash delays only the next takeover, and no later one",
+	)
 }
 
 // addScope adds to the report of a check what its takeover leaves out.

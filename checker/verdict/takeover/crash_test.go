@@ -156,6 +156,40 @@ func TestAnyClientMayCrashAndRestart(t *testing.T) {
 	}
 }
 
+// passesToDeadWaiter keeps a turn for a waiter that has crashed beside a working holder. A crash at any
+// other time costs nothing.
+func passesToDeadWaiter(lasts string) edit {
+	return slices.Concat(variables("ghost, kept: boolean;", "ghost := false; kept := false;"),
+		onCrash("ghost := exists d: client do d != c & holds(d) & believes(d) end;"),
+		onRelease("kept := ghost; ghost := false;"), acquiresIf("runs(c, idle) & isundefined(holder) & !kept"),
+		serviceRules(`rule "Skip"  --! line S2 delay [`+lasts+`, `+lasts+`]
+			kept ==> begin kept := false; end;`))
+}
+
+// The holder may work for any time after that crash, and none of it counts.
+func TestClockWaitsForAWorkingHolder(t *testing.T) {
+	// The release of a job that begins after the crash must be hurried too.
+	handsOver := slices.Concat(passesToDeadWaiter("45s"), rules(`ruleset d: client do rule "HandOver"  --! line C6 optional
+		runs(c, working) & runs(d, idle) & holds(c) & version < TOP ==>
+		begin reset(c); holder := d; version := version + 1; token[d] := version; phase[d] := working; note_grant(d); end; end;`))
+
+	plantest.Equal(t, "5m", takeoverOf(checkEdited(t, passesToDeadWaiter("5m"), "")), "unsafe")
+	plantest.Equal(t, "45s", takeoverOf(checkEdited(t, passesToDeadWaiter("45s"), "clients=2")), "safe 45s")
+	plantest.Equal(t, "a later job", takeoverOf(checkEdited(t, handsOver, "clients=3")), "safe 45s")
+}
+
+// With two clients the last holder is the only rival, and it may have no more work.
+func TestLastHolderMustAskAgain(t *testing.T) {
+	silent := passesToDeadWaiter("5m")
+	if got := takeoverOf(checkEdited(t, silent, "clients=2")); !strings.Contains(got, "call note_request") {
+		t.Error(got)
+	}
+
+	asks := slices.Concat(silent, rules(`rule "Wait"  --! line C6 delay [0, 1s]
+		runs(c, idle) & kept & !has_requested[c] ==> begin note_request(c); end;`))
+	plantest.Equal(t, "with the advice", takeoverOf(checkEdited(t, asks, "clients=2")), "unsafe")
+}
+
 // Each lock is undecided, and following the advice decides it either way.
 func TestStepOfEitherOwnerAsksForItsLabel(t *testing.T) {
 	deletesRow := func(annotation, condition string) edit {
@@ -230,7 +264,7 @@ func TestTakeoverInTimeStatesItsScope(t *testing.T) {
 	for _, condition := range checkEdited(t, keepsAlive("line C2", "true"), "").OtherConditions {
 		stated += condition.Text + "\n"
 	}
-	for _, want := range []string{"those are Acquire, Heartbeat, Work, Write, Unlist, Release and Leave\n", "no second fault", "keeps the lock long enough"} {
+	for _, want := range []string{"those are Acquire, Heartbeat, Work, Write, Unlist, Release and Leave\n", "no second fault", "keeps the lock long enough", "only the next takeover"} {
 		if !strings.Contains(stated, want) {
 			t.Errorf("the conditions lack %q:\n%s", want, stated)
 		}

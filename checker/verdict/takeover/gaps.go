@@ -156,7 +156,7 @@ func lacksOwner(steps []step) *checker.Gap {
 // nobodyAsks returns the gap for a late run in which no step is left to wait for.
 func (r *Rival) nobodyAsks(late *checker.Trace) *checker.Gap {
 	gap := modelGap("in some run no rival has the lock in time, perhaps because none asks for it",
-		"let every client keep asking, and leave only by an `optional` rule that calls note_leave")
+		"let every client keep asking, call note_request when it starts to wait, and leave only by an `optional` rule that calls note_leave")
 
 	_, victim := r.observer.crashIn(late)
 	for _, taken := range slices.Backward(late.Steps) {

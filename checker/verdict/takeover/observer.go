@@ -93,7 +93,7 @@ func newObserver(m *syntax.Model, c *plan.Plan) *observer {
 func (o *observer) followCrash(s step) {
 	victim := s.client()
 	require(s.Rule, parseCondition("!takeover_crashed()"))
-	prepend(s.Rule, "takeover_step(); takeover_crash("+victim+");")
+	prepend(s.Rule, "takeover_step(); takeover_crash("+victim+"); takeover_postpone();")
 	o.crashes = append(o.crashes, s)
 
 	down := o.copyOf(s, s.Name+staysDown, "true")
@@ -163,10 +163,10 @@ func (o *observer) addedAs(name string) (_ addedRule, isAdded bool) {
 	return o.added[i], true
 }
 
-// hurry adds a copy of a step that is due within a time, if a condition holds and the step has no upper bound.
-// The original stays, so a step that is not hurried can still happen.
+// hurry adds a copy of a step that is due within a time, if the clock runs, a condition holds and the step has no
+// upper bound. The original stays, so a step that is not hurried can still happen.
 func (o *observer) hurry(s step, condition, within string) *syntax.Rule {
-	hurried := o.addCopy(s, hurries, condition+" & takeover_goes_on()")
+	hurried := o.addCopy(s, hurries, condition+" & takeover_is_pending()")
 	require(hurried, cloneExpr(s.openWhen))
 	hurried.Ann.Optional = false
 	hurried.Ann.Delay = &syntax.DelayAnn{Earliest: syntax.ParseBound("0s"), Latest: syntax.ParseBound(within)}

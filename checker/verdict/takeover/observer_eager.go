@@ -31,10 +31,10 @@ func (o *observer) hurryAll(withSlack bool) error {
 			s.Ann.Optional = false
 			s.Ann.Delay.Latest = syntax.ParseBound(s.Ann.Delay.Earliest.String())
 		case withSlack && s.owner == byClient:
-			o.hurry(s, "takeover_crashed()", loopSlack.String())
-			o.hurry(s, "takeover_crashed() & takeover_has_lapsed()", "0s")
+			o.hurry(s, "true", loopSlack.String())
+			o.hurry(s, "takeover_has_lapsed()", "0s")
 		default:
-			o.hurry(s, "takeover_crashed()", "0s")
+			o.hurry(s, "true", "0s")
 		}
 	}
 
