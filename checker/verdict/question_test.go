@@ -101,6 +101,27 @@ func TestDefaultThatRunsOutFallsBackOnFewFaults(t *testing.T) {
 	})
 }
 
+// The untimed searches with two and three clients have the same names as the timed ones, and precede the last.
+func TestLossThatThreeClientsSufferWithoutTimingIsFollowedInTime(t *testing.T) {
+	const (
+		tries    = "timed tries=clients"
+		ranOut   = "own, third client@6250, third client/none@6250, third client/crash=1@6250, third client/data@25000"
+		suspects = ranOut + ", third client/data/none@25000, own@25000, third client/data"
+	)
+	loses := func(outcomes string) script {
+		return script{
+			"own": "HH|H", "third client": "?? states", "third client/none": "HH", "third client/crash=1": "?? states",
+			"third client/data": outcomes, "third client/data/none": "H", "third client/data/crash=1": "? states",
+		}
+	}
+	plantest.CheckRules(t, []plantest.Rule{
+		{"no loss", tries, loses("H"), ranOut, "SAFE HH; 3 clients without a fault, and otherwise in part"},
+		{"also in time", tries, loses("V|V"), suspects + ", third client/data", "UNSAFE V?"},
+		{"not in time", tries, loses("V|H"), suspects, "SAFE HH; 3 clients without a fault, and otherwise in part"},
+		{"undecided in time", tries, loses("V|? states"), suspects + ", third client/data/none, third client/data/crash=1", "INCOMPLETE ?? undecided"},
+	})
+}
+
 func TestLongJobMayBreakWhatNoGateOnALibraryLockNeeds(t *testing.T) {
 	const tries, searches, gap = "timed tries=job-time ", "own, long job", "INCOMPLETE HH undecided, job-time"
 	plantest.CheckRules(t, []plantest.Rule{

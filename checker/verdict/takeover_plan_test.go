@@ -23,6 +23,14 @@ func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {
 	}
 }
 
+func TestAnotherViolationBesideATakeoverIsShownOnTheModelItself(t *testing.T) {
+	p := plantest.Plan(plantest.Heartbeat(), "max-failover=1h pause=1m clients=2")
+	r := plantest.Must(verdict.Check(t.Context(), p))
+	if r.Violation() == nil || verdict.TakeoverPlanOf(p, r) != nil {
+		t.Errorf("got %s", plantest.Outcome(r.Result))
+	}
+}
+
 func TestTakeoverAddsOnlyAPropertyThatTheModelLacks(t *testing.T) {
 	lacks := plantest.PlanWith(plantest.Header + plantest.Counter + `invariant "other" x < 3;`)
 	has := plantest.PlanWith(plantest.Header + plantest.Counter + `invariant "fails-over" x < 3;`)
