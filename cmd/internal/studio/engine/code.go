@@ -72,7 +72,8 @@ func languagesOf(p *plan.Plan, hasClient bool) []Language {
 		if hasClient && name == clientLanguage {
 			languages = append(languages, Language{Name: name})
 		} else if hasRecipe {
-			languages = append(languages, Language{Name: name, IsGeneric: isSubstitute(p, choice)})
+			lacksClient := hasClient && !isProduct(p.Target.Entry) && choice.Name == specs.VersionCheck
+			languages = append(languages, Language{Name: name, IsGeneric: lacksClient || isSubstitute(p, choice)})
 		}
 	}
 	return languages

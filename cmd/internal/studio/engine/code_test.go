@@ -84,6 +84,7 @@ func TestCodeOffersOnlyLanguagesThatExist(t *testing.T) {
 func TestCodeOpensOnTheLocksOwnAndMarksTheRest(t *testing.T) {
 	for protocol, want := range map[string]struct{ opens, generic string }{
 		"ttl":       {"go", "java javascript python"},
+		"redlock":   {"go", "java javascript python"},
 		"zkqueue":   {"go", "javascript"},
 		"zookeeper": {"java", "javascript"},
 		"kazoo":     {"python", "javascript"},
