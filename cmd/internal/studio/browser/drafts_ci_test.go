@@ -25,6 +25,7 @@ func TestApplyWritesTheRepairIntoTheText(t *testing.T) {
 	b.editorHas("protocol my-lock")
 	b.click("#check")
 	b.exists(repair)
+	b.holdRequests(`body?.includes('"example":true')`)
 	b.do(chromedp.Focus(repair, chromedp.ByQuery))
 	b.press(kb.Enter)
 	b.verdict("safe")
@@ -33,6 +34,8 @@ func TestApplyWritesTheRepairIntoTheText(t *testing.T) {
 		t.Errorf("the repair is not in the model, or there is still a setting: %s", settings)
 	}
 
+	b.says(".results .busy", "Finding an example run")
+	b.eval("release()")
 	b.says(".pane:not(.stale) h2", "Example")
 	b.exists(".row.fenced")
 	b.shoot("playground-safe")
@@ -48,6 +51,7 @@ func TestApplyWritesTheRepairIntoTheText(t *testing.T) {
 
 	b.startFrom("textbook-ttl")
 	b.editorHas("one Redis key")
+	b.until(`!$("#verdict, .pane")`) // they were about another model
 	b.startFrom("draft-1")
 	b.editorHas("protocol my-lock")
 	b.click("#check")

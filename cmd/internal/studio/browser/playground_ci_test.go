@@ -66,7 +66,7 @@ func TestPlaygroundChecksASpec(t *testing.T) {
 	b.verdict("safe")
 
 	b.startFrom("ttl") // includes the library's parts
-	b.says("#verdict", "out of date")
+	b.until(`!$("#verdict")`)
 	b.editorHas("Kleppmann")
 	b.click("#check")
 	b.says(".pane:not(.stale) h2", "stale write accepted")

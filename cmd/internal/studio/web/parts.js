@@ -69,7 +69,8 @@ export function Command({ text }) {
 
 /** @param {{what: string, progress?: Progress, cancel?: () => void}} props */
 export function Busy({ what, progress, cancel }) {
-  return html`<p class="busy">${what}… ${progress?.states ? `${formatCount(progress.states)} states ` : ''}
+  const states = progress?.states ?? 0;
+  return html`<p class="busy">${what}… ${states > 1 && `${formatCount(states)} states `}
     ${cancel && html`<button class="small" onClick=${cancel}>Cancel</button>`}</p>`;
 }
 

@@ -10,7 +10,7 @@ import { Inspector } from './inspector.js';
 import { inPageWords } from './labels.js';
 import { StartFrom } from './models.js';
 import { Pane } from './pane.js';
-import { Disclosure, ErrorNote } from './parts.js';
+import { Busy, Disclosure, ErrorNote } from './parts.js';
 import { Controls, usePlayer } from './player.js';
 import { useResult } from './results.js';
 import { useShare } from './share.js';
@@ -65,6 +65,18 @@ const Guide = () => html`<div class="guide"><h2>Check your own protocol</h2>
   <p class="soft">Your text is kept in this browser and in the link. <b>Start from…</b> lists every draft until you delete it.</p></div>`;
 
 /**
+ * A result stays through the edits of its draft, marked as out of date, but goes when another model is opened.
+ * @param {Backend} backend @param {CheckRequest | null} request @param {string} draft
+ * @returns {import('./verdict.js').CheckState}
+ */
+function useCheckOfDraft(backend, request, draft) {
+  const check = useCheck(backend, request);
+  const checkedDraft = useRef(draft);
+  if (check.current) checkedDraft.current = draft;
+  return checkedDraft.current === draft ? check : { ...check, result: undefined, stale: false };
+}
+
+/**
  * Chooses the run to show. A SAFE has an example; that of a timed check with a pause, if
  * possible, shows how the lock survives the longest one.
  * @param {Backend} backend @param {import('./verdict.js').CheckState} check @param {CheckRequest} request @param {Protocol | undefined} protocol
@@ -96,7 +108,7 @@ export function PlaygroundTab(props) {
   const protocol = lastValid.current = inspection.result?.protocol ?? lastValid.current;
   const valid = Boolean(fresh(inspection)?.protocol);
   const request = { setup: { source, params: state.params, faults: state.faults }, timing: state.timing };
-  const check = useCheck(backend, state.checked && valid ? request : null);
+  const check = useCheckOfDraft(backend, state.checked && valid ? request : null, state.draft);
   const { title, run, busy, shared } = useRun(backend, check, request, protocol);
   const error = protocol && inPageWords(check.query.error, protocol);
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale: check.stale });
@@ -147,6 +159,7 @@ export function PlaygroundTab(props) {
         ${started ? html`<${VerdictBar} check=${check} error=${error} more="explanation" />` : html`<${Guide} />`}
         ${protocol && flagsOf(protocol).length + protocol.faults.length > 0 && html`<${Disclosure} id="options" title="Parameters and faults">
           <${Options} ...${props} protocol=${protocol} error=${error} /><//>`}
+        ${busy && html`<${Busy} what="Finding an example run" />`}
         ${run && html`<${Pane} title=${title} run=${run} span=${spanOf(run)} evidence=${evidenceOf(check)}
           stale=${check.stale} step=${state.step} onStep=${player.goto} /><${Controls} ...${{ run, player }} />
           <${Disclosure} id="inspector" title="State after step ${player.now}"><${Inspector} run=${run} now=${player.now} /><//>`}
