@@ -47,8 +47,18 @@ func (s *Settings) requireRetryTime() *Error {
 
 func (v *view) readWatchdog() {
 	if v.timesWatchdog() {
+		v.readIntervalStart()
 		v.readRetries()
 		v.compareThreshold()
+	}
+}
+
+// readIntervalStart counts the interval from each request, as the library does, unless a lock may be
+// renewed by the user's own loop.
+func (v *view) readIntervalStart() {
+	hasOwnLoop := func(l lock) bool { return l.Spec.Renews != specs.RenewsAlways }
+	if len(v.selectedLocks) > 0 && !slices.ContainsFunc(v.selectedLocks, hasOwnLoop) {
+		maps.Copy(v.implied, v.notGiven(map[string]string{renewFromFlag: "request"}))
 	}
 }
 

@@ -22,9 +22,9 @@ func renewed(settings, calls, want string) scenario {
 const (
 	usingCall      = `lock.using(["a"], 10000, work);` + "\n"
 	usingOnce      = `lock.using(["b"], 10000, {retryCount: 0}, work);` + "\n"
-	agreedRenew    = "--renew ttl-margin-500ms"
+	agreedRenew    = "--renew ttl-margin-500ms --renew-from request"
 	renewedFlags   = agreedRenew + " --ttl 10000ms"
-	givenFlags     = "--renew 9398ms --ttl 10000ms"
+	givenFlags     = "--renew 9398ms --renew-from request --ttl 10000ms"
 	noAlternatives = " | alternatives: none."
 )
 
@@ -57,8 +57,11 @@ func TestRetriesOfARenewedLock(t *testing.T) {
 }
 
 func TestEachWayToTurnOnRenewalsReadsTheRetries(t *testing.T) {
-	for _, flag := range []string{"--renewal=checked", "--renew-from=request"} {
-		s := renewed("retryCount: -1, automaticExtensionThreshold: 9000", usingCall, strings.Replace(flag, "=", " ", 1)+" --retries unlimited --ttl 10000ms")
+	for flag, want := range map[string]string{
+		"--renewal=checked":    "--renew-from request --renewal checked",
+		"--renew-from=request": "--renew-from request",
+	} {
+		s := renewed("retryCount: -1, automaticExtensionThreshold: 9000", usingCall, want+" --retries unlimited --ttl 10000ms")
 		s.args = "a.js " + flag
 		s.check(t)
 	}
@@ -73,7 +76,7 @@ func TestASelectedLockKeepsItsClientsRetries(t *testing.T) {
 }
 
 func TestRetriesThatMayBeLonger(t *testing.T) {
-	const doubt = " may let the retries use up more of the lock's validity | --retry-time | alternatives: --renew 9398ms --retries unlimited"
+	const doubt = " may let the retries use up more of the lock's validity | --retry-time | alternatives: --renew 9398ms --renew-from request --retries unlimited"
 	checkAll(t,
 		renewed("retryCount: config.retries", usingCall, "?a.js:2: retryCount"+doubt),
 		renewed("retryCount: process.env.RETRIES ?? 3", usingCall, "?a.js:2: retryCount"+doubt),
@@ -106,7 +109,7 @@ func TestThresholdAgainstTheCheckedInterval(t *testing.T) {
 		renewed(name+": 500", usingCall, "?a.js:2: with "+name+" 500"+later+"ttl-margin-500ms").with("--margin=max-wait"),
 		renewed("", longer, "?a.js:3: with the default "+name+" 500"+later+"58.898s | add the file that sets it"),
 		renewed(name+": lease / 2", usingCall, "?a.js:2: "+name+" has a value that lockcheck cannot read | alternatives: --renew ttl-margin-0s"),
-		renewed(name+": 100", `lock.acquire(["a"], 10000);`, givenFlags+noAlternatives),
+		renewed(name+": 100", `lock.acquire(["a"], 10000);`, "--renew 9398ms --ttl 10000ms"+noAlternatives),
 	)
 }
 
