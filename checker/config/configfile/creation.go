@@ -7,6 +7,8 @@ import "slices"
 type Creation struct {
 	Setting
 	Arguments []string // the variables that it passes or spreads
+	// HidesOptions says that it has several arguments, and that the file does not show all of the last one.
+	HidesOptions bool
 }
 
 // addCreations collects the creations, and the variables that hold an object literal.
@@ -17,6 +19,9 @@ func (c *source) addCreations() {
 			creation := &Creation{Setting: Setting{
 				Key: c.file.key.below(name), Address: c.labels[i].below(name), Part: c.file.part, Line: c.file.line(t.line), Kind: Call,
 			}}
+			if items := c.items(i); len(items) > 1 {
+				creation.HidesOptions = !c.contentOf(items[len(items)-1], 0).isShown
+			}
 			c.creations[i], c.Creations = creation, append(c.Creations, creation)
 		} else if t.isName() && c.at(i+1).is(",", ")", "}") {
 			if creation := c.creations[c.callAround(c.parents[i])]; creation != nil {

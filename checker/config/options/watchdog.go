@@ -91,12 +91,20 @@ func (v *view) readRetries() {
 	worst := v.retryFlags(count.possible.value, longestSleep)
 	if i := slices.IndexFunc(settings, worstCase.isOpen); i >= 0 && !sameFlags(worst, flags) {
 		at := settings[i].possible.at
-		d := v.pinnable(at, at.Key.Name+" may let the retries use up more of the lock's validity")
+		cause := at.Key.Name
+		if settings[i].possible.isHidden() {
+			cause = hiddenOptions(at)
+		}
+		d := v.pinnable(at, cause+" may let the retries use up more of the lock's validity")
 		d.Flags = v.Flags()
 		maps.Copy(d.Flags, worst)
 		d.Answer = "give their longest time with --" + retryTimeFlag
 		v.addDoubt(d)
 	}
+}
+
+func hiddenOptions(client candidate) string {
+	return "options of " + client.Key.Name + " that the file does not show"
 }
 
 // retryFlags returns the flags for a number of retries, each after a sleep of so many ms.
@@ -137,6 +145,10 @@ func (v *view) compareThreshold() {
 	}
 
 	switch {
+	case threshold.isHidden():
+		d := v.pinnable(at, hiddenOptions(at)+" may renew the lock later than checked")
+		d.Answer, d.Remedy = "add the file that sets "+name, "set it in this one"
+		v.doubtInterval(d, formula)
 	case threshold.isUnknown:
 		d := v.pinnable(at, name+" has a value that lockcheck cannot read, so the lock may be renewed later than checked")
 		d.Answer, d.Remedy = "give the settings as flags in place of --config", "write a literal"

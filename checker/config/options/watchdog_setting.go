@@ -25,6 +25,9 @@ func (n number) isInFile() bool { return n.at.Setting != nil }
 
 func (n number) origin() string { return n.at.place() + ": " + n.at.Key.Name + " " + n.at.Value }
 
+// isHidden reports whether the number is among a client's options that the file does not show.
+func (n number) isHidden() bool { return n.isInFile() && n.at.Kind == configfile.Call }
+
 // A worstCase has the worst value that some lock surely gets, and the worst that one may get.
 type worstCase struct{ sure, possible number }
 
@@ -44,7 +47,7 @@ func (v *view) readNumber(setting specs.NumberSetting, worse direction) worstCas
 	ofClients, ofCalls, elsewhere := v.numbersOf(setting, worse)
 	inForce := ofCalls
 	if someLockInherits := len(ofCalls) < max(1, len(v.selectedLocks)); someLockInherits {
-		inForce = slices.Concat(inForce, ofClients)
+		inForce = slices.Concat(inForce, ofClients, v.hiddenNumbers(slices.Concat(ofClients, elsewhere), worse))
 		if len(ofClients) < max(1, v.clients()) {
 			inForce = append(inForce, number{value: setting.Default})
 		}
@@ -80,6 +83,21 @@ func (v *view) numbersOf(setting specs.NumberSetting, worse direction) (ofClient
 		}
 	}
 	return ofClients, ofCalls, elsewhere
+}
+
+// hiddenNumbers returns the worst value for each client whose options its file does not show, unless it
+// writes this setting out, or another file has it.
+func (v *view) hiddenNumbers(shown []number, worse direction) (hidden []number) {
+	for _, f := range v.files {
+		for _, creation := range f.Creations {
+			supplies := func(n number) bool { return n.at.in != f || n.at.Creation == creation && n.at.Spread == 0 }
+			isClient := strings.HasSuffix(creation.Key.Name, v.watchdog.Client)
+			if isClient && creation.HidesOptions && !slices.ContainsFunc(shown, supplies) {
+				hidden = append(hidden, numberOf(candidate{located: located{&creation.Setting, f}, match: match{keys: 1}}, worse))
+			}
+		}
+	}
+	return hidden
 }
 
 // isNumberInEffect ignores the selection, because a client's settings stand apart from its locks.

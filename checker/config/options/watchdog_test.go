@@ -89,6 +89,21 @@ func TestRetriesThatMayBeLonger(t *testing.T) {
 	)
 }
 
+func TestOptionsOfAClientThatTheFileDoesNotShow(t *testing.T) {
+	const (
+		doubt   = "?a.js:2: options of Redlock that the file does not show may let the retries"
+		written = "retryCount: 3, retryDelay: 200, retryJitter: 100, automaticExtensionThreshold: 500"
+	)
+	checkAll(t,
+		renewed("...settings", usingCall, doubt),
+		renewed(written+", ...settings", usingCall, doubt),
+		renewed("...settings, "+written, usingCall, withRetries("retry-time 900ms")+noAlternatives),
+		renewed("...settings", usingCall+"const settings = {};", renewedFlags+noAlternatives),
+		renewed("...settings", usingCall, withRetries("retry-time 900ms")+noAlternatives).and("b.yaml", "redlock: {"+written+"}"),
+		renewed("...settings", usingCall, "?a.js:2: options of Redlock that the file does not show may renew").with("--retry-time=1s"),
+	)
+}
+
 func TestOnlyAValueIsASettingOfTheWatchdog(t *testing.T) {
 	for _, value := range []string{"{max: 3}", "null", ""} {
 		renewed("", usingCall, renewedFlags+noAlternatives).and("b.yaml", "redlock:\n  retryCount: "+value+"\n").check(t)
