@@ -53,10 +53,10 @@ func pick[T any](random *rand.Rand, values ...T) T { return values[random.IntN(l
 // has no limit on a pause, so the fenced locks are timed by when two clients act as holder.
 func coreRequests() (all []request) {
 	for _, lock := range []string{"ttl", "redlock --nodes 3", "zkqueue", "etcd"} {
-		all = append(all, parseRequest(lock+" --faults pause"), parseRequest(lock+" --ttl 12s --pause 1s"))
+		all = append(all, parseRequest(lock+" --faults pause"), parseRequest(lock+" --ttl 12s --job-time 1s --pause 1s"))
 	}
 	for _, lock := range []string{"ttl-fencing", "zkqueue-fencing"} {
-		all = append(all, parseRequest(lock+" --faults pause"), parseRequest(lock+" --ttl 12s --pause 1s --property mutual-exclusion"))
+		all = append(all, parseRequest(lock+" --faults pause"), parseRequest(lock+" --ttl 12s --job-time 1s --pause 1s --property mutual-exclusion"))
 	}
 	return all
 }
