@@ -29,6 +29,19 @@ func Tolerances(ctx context.Context, p *plan.Plan) (*report.Tolerances, error) {
 	return recommend.Tolerances(ctx, p)
 }
 
+// Offer finds the settings that [Tolerances] would recommend for a timed plan that fails, without the
+// figures. If the plan has requirements, figures are those of its check. The caller must check the settings.
+func Offer(ctx context.Context, p *plan.Plan, figures *report.Availability) (*report.Offer, error) {
+	p, err := verdict.ForFigures(p)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.RequireExactClients("a search for settings"); err != nil {
+		return &report.Offer{Obstacle: "the search for settings needs a number of clients"}, nil //nolint:nilerr // the verdict stands
+	}
+	return recommend.Offer(ctx, p, figures)
+}
+
 // AdvisedTolerances is [Tolerances] with the harm of each fault that is unsafe, and the
 // repair that a check with the same flags gives.
 func AdvisedTolerances(ctx context.Context, p *plan.Plan) (*report.Tolerances, error) {

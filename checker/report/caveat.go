@@ -55,6 +55,7 @@ const (
 	AboutWorkInLease                        // the work finishes within the lease
 	AboutAdjustment                         // the product uses another value than the given one, and so does the check
 	AboutUnusedFlag                         // a flag that the check cannot use, whether or not it is timed
+	AboutUncheckedSafety                    // the request has only an outage or a failover time
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

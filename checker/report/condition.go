@@ -26,6 +26,8 @@ type Condition struct {
 	ExemptsFault bool `json:"-"`
 	// BoundsWork says that it stands for the job's time, so that a timed check of slow work lacks it.
 	BoundsWork bool `json:"-"`
+	// ListsDefaults says that Text is a list of default durations, with a comma between its items.
+	ListsDefaults bool `json:"-"`
 }
 
 // Assumed returns a condition that is no caveat. clause completes "SAFE assumes that".
@@ -49,7 +51,10 @@ func (k CaveatKind) IsCondition() bool {
 // AsCondition returns a caveat whose kind [CaveatKind.IsCondition] as a condition.
 func (c Caveat) AsCondition() Condition {
 	text := strings.TrimSuffix(cmp.Or(c.Condition, c.Brief, c.Text), ".")
-	return Condition{Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text, IsClause: c.Condition != "", BoundsWork: c.About == AboutWorkInLease}
+	return Condition{
+		Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text,
+		IsClause: c.Condition != "", BoundsWork: c.About == AboutWorkInLease, ListsDefaults: c.About == AboutDefaultDurations,
+	}
 }
 
 // Restates reports whether a caveat only repeats the restriction in a list.

@@ -27,17 +27,21 @@ type Matrix struct {
 	// CheckedWith has a phrase, such as "2 clients", for each of the Notes that states a size or a
 	// setting. People get these in one sentence.
 	CheckedWith map[string]TableSetting
-	// Restated lists those of the Notes that only repeat the conditions of the cells.
+	// Restated lists those of the Notes that only repeat what the rows and cells hold.
 	Restated []string
 	// SizeFlags are those of --pause, --delay and --clock-jump that have replaced the default rows, and
 	// DroppedFaults the kinds that the table would have without them.
 	SizeFlags, DroppedFaults []string
+	// Choice is what people see in place of the cells, or nil.
+	Choice *Choice
 }
 
 // A TableSetting is a size or a flag that a table was checked with.
 type TableSetting struct {
 	Text   string // follows "Checked with"
 	Partly bool   // it applies only to some protocols, as Text says
+	// InChoice says that the rows of a [Choice] show it.
+	InChoice bool
 }
 
 // HasGoModel reports whether a row is a Go model, so that no command line can repeat the table.
@@ -76,6 +80,8 @@ type MatrixRow struct {
 	// Lease and JobTime are set in a timed table, where the protocols' defaults differ. They are
 	// durations, or "none" for a lock without a lease and "any" for a job without a bound.
 	Lease, JobTime string
+	// IgnoresJobTime says that the job may take any time, although the user gave one.
+	IgnoresJobTime bool
 	// NeedsShortJob says that the protocol is SAFE where another is UNSAFE, but with a default job of
 	// 0s, and not with a long one. It is only for people.
 	NeedsShortJob bool

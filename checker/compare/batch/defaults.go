@@ -14,30 +14,33 @@ import (
 
 // A DefaultsQuery asks to finish the verdict of a check that has run with [request.TrustDefaults].
 type DefaultsQuery struct {
-	Check        int  // its index in the batch
-	MustKeepData bool // as in a request
+	Check int // its index in the batch
+	// MustKeepData and Trusts are as in a request.
+	MustKeepData bool
+	Trusts       request.Trust
 }
 
 // TryDefaults answers queries in parallel, and updates the results of their checks; see [verdict.TryDefaults].
 func (b *Batch) TryDefaults(ctx context.Context, queries []DefaultsQuery) error {
 	return b.inParallel(len(queries), func(i int, share request.Limits) error {
 		query := queries[i]
-		return protect(b.checks[query.Check].Name, func() error { return b.tryDefaults(ctx, query, share) })
+		check := &b.Comparison.Checks[query.Check]
+		return protect(check.Name, func() error { return b.tryDefaults(ctx, query, check, share) })
 	})
 }
 
-func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, share request.Limits) error {
+// tryDefaults answers a query in check, which is the result that it is about.
+func (b *Batch) tryDefaults(ctx context.Context, query DefaultsQuery, check *report.Compared, share request.Limits) error {
 	p, err := b.plan(b.jobOf[query.Check])
 	if err != nil {
 		return err
 	}
 	defer b.planner.Release(p)
-	p.Request.Trusts = 0
+	p.Request.Trusts = query.Trusts
 	p.Request.MustKeepData = query.MustKeepData
 	p.Request.Workers = share.Workers
 	p.Request.Memory = share.Memory
 
-	check := &b.Comparison.Checks[query.Check]
 	check.TriesThirdClient = verdict.TriesThirdClient(p)
 	own := check.Unabridged().Report
 	res, err := b.behindDefaults(ctx, p, own.Result)

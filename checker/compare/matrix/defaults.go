@@ -18,6 +18,9 @@ import (
 
 // tryDefaults finishes the verdict of each cell that promises something. cells are indexed like the batch.
 func (t *Table) tryDefaults(ctx context.Context, b *batch.Batch, cells []*cell) error {
+	if t.defersDefaults {
+		return nil
+	}
 	mayPass := (t.req.isGate() || t.Selected) && !t.hasFailed()
 	mustKeepData := !t.req.isGate() || t.req.Expect == report.NoDataLoss // a table that is no gate fails only if data is lost
 
@@ -25,6 +28,7 @@ func (t *Table) tryDefaults(ctx context.Context, b *batch.Batch, cells []*cell) 
 	for i, c := range cells {
 		if c.hasUntriedDefaults() && (mayPass || !c.result.Report.Library) {
 			queries = append(queries, batch.DefaultsQuery{Check: i, MustKeepData: mustKeepData})
+			c.triedDefaults = true
 		}
 	}
 	if err := b.TryDefaults(ctx, queries); err != nil {
@@ -110,7 +114,9 @@ func (t *Table) noteDefaults(r *row) {
 		if others := faultsOf[text][1:]; len(others) > 0 {
 			cells = phrase.And(append([]string{cells}, others...))
 		}
-		t.Notes = append(t.Notes, cells+": "+text+".")
+		note := cells + ": " + text + "."
+		t.Notes = append(t.Notes, note)
+		t.defaultsNotes = append(t.defaultsNotes, note)
 	}
 }
 

@@ -4,6 +4,7 @@
 //
 // A column may be a Go model, whose cells call [verify.CheckModel] instead of a plan. Once all cells
 // have run, inquiry.go runs the further searches that they need, and defaults.go those behind their defaults.
+// With the sizes of faults or with requirements, choice.go and offers.go add the limits and the settings that people see.
 //
 // A table that is only printed as text, and is no gate, sets Request.HidesDetails. The cache keeps
 // such results apart, so no other output gets them.
@@ -66,6 +67,9 @@ type Table struct {
 	plans     []*plan.Plan // made to validate the rows; the cells reuse their models
 	durations []string     // the flags of the request that only a timed check uses
 	reduced   []string     // protocols that have a small cluster
+
+	defersDefaults bool     // the choice tries them, and the table does not
+	defaultsNotes  []string // those of Notes that are about the searches behind the defaults
 }
 
 // A column is a protocol and what it takes of the request.
@@ -89,6 +93,8 @@ type row struct {
 	severe []string // the properties whose violation breaks the lock, or nil if all count alike
 	// lacks says why the row has no cell, and what would give it one. It is empty if the faults are the reason.
 	lacks string
+
+	givenLease bool // see [report.Candidate]
 }
 
 // A cell owns its request and, from [Table.Run] on, its result.
@@ -106,6 +112,8 @@ type cell struct {
 	anyLength bool
 	// missesReachable says that a Go model's properties may hold only because it does too little.
 	missesReachable bool
+	// triedDefaults says that its verdict includes the searches behind its defaults.
+	triedDefaults bool
 
 	inquiry verdict.Cell // what is wanted of the result, and what the further searches have decided
 }
@@ -294,8 +302,12 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 		t.Notes = append(t.Notes, r.Name()+" is checked with its durations, because it is timed by default.")
 	case p.Request.Timed:
 		r.Lease, r.JobTime = p.LeaseAndJobTime()
-		if target.Entry != nil && r.JobTime == "any" && p.Request.Params["job-time"] != "" {
-			t.Notes = append(t.Notes, r.Name()+" is checked with a job of any length, not with --job-time.")
+		r.givenLease = givesLease(p)
+		r.IgnoresJobTime = target.Entry != nil && r.JobTime == "any" && p.Request.Params["job-time"] != ""
+		if r.IgnoresJobTime {
+			note := r.Name() + " is checked with a job of any length, not with --job-time."
+			t.Notes = append(t.Notes, note)
+			t.Restated = append(t.Restated, note)
 		}
 	case t.req.Timed:
 		t.Notes = append(t.Notes, r.Name()+" has no durations, so it is checked with faults of any length.")
@@ -314,6 +326,9 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 	r.describeJob(p)
 	return t.gaps(target, p), nil
 }
+
+// givesLease reports whether the lease of a plan is the user's, and not a default of the library.
+func givesLease(p *plan.Plan) bool { return !p.Library || p.Given(p.FlagOf("lease")) }
 
 // plan plans a cell, and keeps the plan unless the table has the whole library.
 func (t *Table) plan(target *column, c *cell) (*plan.Plan, error) {

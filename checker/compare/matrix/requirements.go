@@ -2,18 +2,24 @@ package matrix
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
+	"lockcheck/checker"
+	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 )
 
 // Requirements returns a suite that checks each protocol against the request's Outage and
-// MaxFailover, and notes on the settings. Those two are not fault kinds, so the result is one
-// check for each protocol instead of a table.
+// MaxFailover, and notes on the settings. Those two are not fault kinds, so programs get one
+// check for each protocol. People get its [RequirementsTable].
 func Requirements(req Request) (*suite.Suite, []string, error) {
 	if len(req.Protocols) == 0 {
 		return nil, nil, errors.New("--outage and --max-failover need the products to compare, such as k8s etcd-go")
@@ -55,9 +61,121 @@ func (t *Table) requirementCheck(target *column) (suite.Check, error) {
 	check.ListedFaults = t.req.Faults != "" && !leavesKindsToModel(t.req.Faults)
 
 	// Gaps concern safety, so they do not count in a request that asks only about availability.
-	asksAboutSafety := t.req.Timed || t.req.Faults != "" || request.HasSizedFault(&t.req.Request)
-	if asksAboutSafety {
+	if asksAboutSafety(t.req) {
 		check.Uncovered = notModelled(texts(t.gaps(target, plan)))
 	}
 	return check, nil
+}
+
+// RequirementsTable returns the table for people, with its Choice. b must have run s, the suite that
+// [Requirements] made of req. Its checks have all faults together, so the table adds one for each.
+func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, req Request, offersSettings bool) (*report.Matrix, error) {
+	checks := b.Comparison.Checks
+	t, err := New(faultsOf(req))
+	if err != nil {
+		return nil, err
+	}
+	t.adopt(checks, asksAboutSafety(req))
+
+	cells := b.Sibling(&t.Suite)
+	if err := t.Run(ctx, cells, func(int) {}); err != nil {
+		return nil, err
+	}
+	if err := t.AddAdvice(ctx, cells); err != nil {
+		return nil, err
+	}
+	if err := t.addChoice(ctx, cells); err != nil {
+		return nil, err
+	}
+
+	t.Failure, t.Gate, t.Failed = "", nil, false // the suite has judged the locks
+	t.Choice.Suite = b.Comparison
+	t.Choice.SuiteIsGate = req.hasExpectation() || b.Comparison.Baseline != ""
+	t.Choice.Outage, t.Choice.MaxFailover = req.Outage, req.MaxFailover
+	for i := range t.Choice.Locks {
+		t.Choice.Locks[i].Check = checks[i].Unabridged()
+		if err := t.addLease(i, s.Checks[i].Request); err != nil {
+			return nil, err
+		}
+	}
+	if offersSettings {
+		err = t.addOffers(ctx, cells, func(i int) request.Request { return s.Checks[i].Request })
+	}
+	return &t.Matrix, err
+}
+
+// asksAboutSafety reports whether a request has more than its requirements.
+func asksAboutSafety(req Request) bool {
+	return req.Timed || req.Faults != "" || request.HasSizedFault(&req.Request)
+}
+
+// faultsOf returns the request for a table of the faults that a check of req has.
+func faultsOf(req Request) Request {
+	switch {
+	case req.Faults != "" || request.HasSizedFault(&req.Request):
+	case req.Timed || req.Properties != nil:
+		req.Faults = "default"
+	default:
+		request.SelectImpliedCheck(&req.Request)
+	}
+	request.DropRequirements(&req.Request)
+	req.Expect = report.AnyResult
+	req.Full = true // as in the suite
+	return req
+}
+
+// adopt spares the cells the searches that the checks of the requirements have settled, which are by row.
+func (t *Table) adopt(checks []report.Compared, asksAboutSafety bool) {
+	// Unless a lock is unsafe even without faults, availability alone needs no row for that.
+	needsCells := asksAboutSafety || t.req.Properties != nil || slices.ContainsFunc(checks, func(c report.Compared) bool { return violatesSafety(c.Report) })
+
+	t.defersDefaults = true
+	t.Suite.Checks = nil
+	for i, r := range t.rows {
+		if !needsCells {
+			r.cells, r.Cells = nil, nil
+		}
+		isSettled := !asksAboutSafety || showsSafety(checks[i].Report)
+		for _, c := range r.cells {
+			req := &c.request.Request
+			req.SharedFlags = slices.Sorted(maps.Keys(req.Params)) // a requirement may use them
+			if isSettled {
+				req.Trusts = request.TrustRequest
+				c.triedDefaults = true
+			}
+			t.Suite.Checks = append(t.Suite.Checks, c.request)
+		}
+	}
+}
+
+// violatesSafety reports whether a report, which may be nil, violates more than its requirements.
+func violatesSafety(r *report.Report) bool {
+	return r != nil && slices.ContainsFunc(r.Result.Violated(), func(property string) bool {
+		return !slices.ContainsFunc(r.Requirements, func(q report.Requirement) bool { return q.Property == property })
+	})
+}
+
+// showsSafety reports whether the check of a report, which may be nil, is SAFE apart from its requirements.
+func showsSafety(r *report.Report) bool {
+	if r == nil || violatesSafety(r) || r.Result.Limit != nil || r.Result.Gaps != nil {
+		return false
+	}
+	keepsData := func(q checker.PropertyResult) bool { return words.LosesData(q.Name) && q.Decision == checker.Holds }
+	return r.Result.Verdict == checker.Safe || slices.ContainsFunc(r.Result.Properties, keepsData)
+}
+
+// addLease gives a lock of the choice its lease, unless a timed cell has. req is that of its requirements.
+func (t *Table) addLease(i int, req request.Request) error {
+	lock, target := &t.Choice.Locks[i], t.rows[i].column
+	usedByCell := lock.Lease != "" && lock.Lease != "none"
+	if usedByCell || !target.hasDurations() {
+		return nil
+	}
+	p, err := verdict.Plan(target.Target, asThreshold(req))
+	if err != nil {
+		return err
+	}
+	lock.Lease, _ = p.LeaseAndJobTime()
+	lock.GivenLease = givesLease(p)
+	return nil
 }

@@ -63,7 +63,7 @@ func (t *Table) noteOtherFlags() {
 	}
 
 	for _, s := range given {
-		t.noteSetting(s.String(), report.TableSetting{Text: s.String()})
+		t.noteSetting(s.String(), report.TableSetting{Text: s.String(), InChoice: s == timed})
 	}
 }
 
@@ -318,7 +318,7 @@ func (t *Table) apply(s setting, set func(*column) error) error {
 	case len(t.columns):
 		return fmt.Errorf("%s applies to none of the protocols: %w", s, firstReason)
 	case 0:
-		t.noteSetting(s.String(), report.TableSetting{Text: s.String()})
+		t.noteSetting(s.String(), report.TableSetting{Text: s.String(), InChoice: s.flag == request.JobTimeFlag || s.flag == "ttl"})
 	default:
 		t.noteSetting(s.String()+", which does not apply to "+strings.Join(skippedBy, ", "),
 			report.TableSetting{Text: s.String() + " except for " + phrase.And(skippedBy), Partly: true})

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
 )
 
 // This file has the rows of --pause, --delay and --clock-jump. Each of those flags means one such fault
@@ -31,7 +32,7 @@ func (t *Table) addSingleFaults() {
 		t.Notes = append(t.Notes, note)
 
 		name := "a " + strings.ReplaceAll(fault.Kind, "-", " ")
-		item := report.TableSetting{Text: fmt.Sprintf("%s of at most %s (--%s %s)", name, *fault.Size, fault.Kind, phrase.Shell(*fault.Size))}
+		item := report.TableSetting{Text: fmt.Sprintf("%s of at most %s (--%s %s)", name, *fault.Size, fault.Kind, phrase.Shell(*fault.Size)), InChoice: true}
 		if t.hasSeveralRows() { // in any other row, the flag would add its fault
 			item.Text += " in the rows with that fault"
 			item.Partly = true
@@ -50,6 +51,14 @@ func (t *Table) hasSeveralRows() bool { return strings.Contains(t.req.Faults, ",
 // recordDroppedFaults is for a table whose sized faults have replaced the row for each fault. A gate
 // that fails on one of the others would otherwise pass in silence.
 func (t *Table) recordDroppedFaults() {
+	t.DroppedFaults = t.unlistedFaults()
+	for _, fault := range t.givenSizes() {
+		t.SizeFlags = append(t.SizeFlags, "--"+fault.Kind)
+	}
+}
+
+// unlistedFaults returns the kinds that can affect some lock, and that the table's list lacks.
+func (t *Table) unlistedFaults() []string {
 	var dropped []string
 	for _, r := range t.rows {
 		for _, kind := range r.column.FaultKindsWith(r.column.params) {
@@ -68,11 +77,10 @@ func (t *Table) recordDroppedFaults() {
 		}
 		return len(standard)
 	}
-	t.DroppedFaults = slices.SortedStableFunc(slices.Values(dropped), func(a, b string) int { return position(a) - position(b) })
-	for _, fault := range t.givenSizes() {
-		t.SizeFlags = append(t.SizeFlags, "--"+fault.Kind)
-	}
+	return slices.SortedStableFunc(slices.Values(dropped), func(a, b string) int { return position(a) - position(b) })
 }
+
+func isSinglePause(f murphi.FaultBudget) bool { return f.Kind == "pause" && f.Max == 1 }
 
 // withOneFault returns a value of --faults that allows one fault of a kind. It keeps a count that
 // the user gave, as in "pause=2".

@@ -55,6 +55,16 @@ func (v *Survey) Survives(values map[string]*big.Rat, kinds ...string) sweep.Ans
 	return v.answer(o, err, values)
 }
 
+// Withstands reports whether [Survey.Tolerances] would list a kind of fault without a size as survived.
+func (v *Survey) Withstands(kind string) bool {
+	c := v.lock.check
+	if !slices.Contains(c.Model.FaultKinds(), kind) || c.Entry.Exempt(kind, c.Settings.Params) {
+		return false
+	}
+	o, err := v.lock.under(kind)
+	return v.answer(o, err, nil) == sweep.Safe && o.Fires(kind)
+}
+
 // KeepsLimit checks that other durations still survive the largest safe size of a limit. If the
 // lock survives a pause of 20s now, it checks them with a pause of 20s.
 func (v *Survey) KeepsLimit(values map[string]*big.Rat, l report.FaultLimit) sweep.Answer {

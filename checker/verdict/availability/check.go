@@ -208,7 +208,7 @@ func Check(ctx context.Context, c *plan.Plan, safety *report.Report, confirmed C
 	}
 
 	if safetyIsIncidental && r.Result.Verdict == checker.Safe {
-		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety under faults was not checked; add --pause or --faults for that."})
+		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety under faults was not checked; add --pause or --faults for that.", About: report.AboutUncheckedSafety})
 	}
 	if safetyIsIncidental && safety.Result.Verdict == checker.Incomplete {
 		r.Notes = append(r.Notes, "whether these durations are safe without any fault is undecided; --timing bounded --faults none checks that")

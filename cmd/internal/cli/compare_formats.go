@@ -19,10 +19,10 @@ type compared struct {
 // The formats for a suite file, the whole library, and named protocols.
 var (
 	suiteFormats = slices.Concat([]form[compared]{
-		{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.ComparisonText(w, c.suite, opt) }},
+		orTable(form[compared]{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.ComparisonText(w, c.suite, opt) }}),
 		suiteFormat("json", out.ComparisonJSON),
-		suiteFormat("md", out.Summary),
-		suiteFormat("html", out.ComparisonHTML),
+		orTable(suiteFormat("md", out.Summary)),
+		orTable(suiteFormat("html", out.ComparisonHTML)),
 	}, ciFormats)
 	libraryFormats = []form[compared]{
 		{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.MatrixText(w, c.matrix, opt) }},
@@ -40,6 +40,16 @@ var (
 		suiteFormat("github", annotate),
 	}
 )
+
+// orTable returns a format of suites that writes the table instead, if the result has one.
+func orTable(ofSuite form[compared]) form[compared] {
+	return form[compared]{ofSuite.name, func(w io.Writer, c compared, opt out.TextOptions) error {
+		if c.matrix == nil {
+			return ofSuite.write(w, c, opt)
+		}
+		return inForm(libraryFormats, ofSuite.name, c, opt)(w)
+	}}
+}
 
 func suiteFormat(name string, write func(io.Writer, *report.Comparison) error) form[compared] {
 	return form[compared]{name, func(w io.Writer, c compared, _ out.TextOptions) error { return write(w, c.suite) }}

@@ -51,6 +51,12 @@ func (o *compareOptions) isGate() bool {
 	return hasExpectation || o.baseline != ""
 }
 
+// offersSettings reports whether a lock that fails gets the settings with which it passes. Those are for
+// someone who chooses a lock, and a job in CI should not pay for them.
+func (o *compareOptions) offersSettings() bool {
+	return o.matrix.Expect == "" && o.baseline == "" && !o.quiet
+}
+
 // validateForSuite rejects flags that do not apply to a suite, or that conflict.
 func (o *compareOptions) validateForSuite() error {
 	useKey := func(flag, key string) error {

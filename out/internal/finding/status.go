@@ -178,3 +178,16 @@ func Scope(c *report.Compared) string {
 	}
 	return text + "."
 }
+
+// SuiteBeside returns the checks of a table's requirements if their report adds to the table: they are a gate,
+// or have found a line of a config file or a caveat that is at fault. Otherwise it returns nil.
+func SuiteBeside(m *report.Matrix) *report.Comparison {
+	if m.Choice == nil || m.Choice.Suite == nil {
+		return nil
+	}
+	hasCulprit := func(c report.Compared) bool { return c.Diagnosis != nil || len(c.Rejected()) > 0 }
+	if m.Choice.SuiteIsGate || slices.ContainsFunc(m.Choice.Suite.Checks, hasCulprit) {
+		return m.Choice.Suite
+	}
+	return nil
+}

@@ -15,7 +15,7 @@ import (
 // Matrix writes a matrix as one table, after the outcome of its gate and its conclusion.
 func Matrix(w io.Writer, m *report.Matrix) error {
 	var b strings.Builder
-	if m.Failure != "" {
+	if m.Failure != "" && m.Choice == nil { // a choice is for a design note, and its headline names what fails
 		b.WriteString(Escape(m.Failure) + "\n\n")
 	}
 	gate := finding.GateOf(m)
@@ -29,6 +29,24 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	if table.Dropped != "" {
 		b.WriteString(Escape(table.Dropped) + "\n\n")
 	}
+	if table.Choice != nil {
+		writeChoice(&b, m, table.Choice, gate)
+	} else {
+		writeGrid(&b, m, table, gate)
+	}
+	writeSmallPrint(&b, table, m.Selected)
+	if suite := finding.SuiteBeside(m); suite != nil {
+		b.WriteString("\n" + Summary(suite, MaxSize-b.Len()))
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// failsTheGate ends a cell that does.
+const failsTheGate = "<br>🚩 **fails the gate**"
+
+// writeGrid writes the cells of a table by faults. gate may be nil.
+func writeGrid(b *strings.Builder, m *report.Matrix, table *describe.Table, gate *finding.Gate) {
 	grid := table.Grid
 	header, align := []string{grid.Corner}, "---:|"
 	grouped := describe.Grouped(m)
@@ -75,15 +93,12 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 				text = finding.LevelOfCell(c).Marked(text)
 			}
 			if gate.Fails(m, c) {
-				text += "<br>🚩 **fails the gate**"
+				text += failsTheGate
 			}
 			cells = append(cells, text)
 		}
 		b.WriteString(tableRow(cells))
 	}
-	writeSmallPrint(&b, table, m.Selected)
-	_, err := io.WriteString(w, b.String())
-	return err
 }
 
 // writeSmallPrint writes what follows the cells. If the table has facts, its details are folded away.

@@ -21,8 +21,11 @@ import (
 // An evaluator decides whether a choice meets the requirements, and whether it keeps the margins.
 type evaluator struct {
 	*knobs
-	ctx    context.Context
-	before *report.Tolerances // with the present settings
+	ctx context.Context
+	// before has the tolerances with the present settings. If it is nil, findPresent supplies them to
+	// [evaluator.margins], because they cost more than most searches for settings.
+	before      *report.Tolerances
+	findPresent func() *report.Tolerances
 
 	safety *limits.Survey
 	// partition is nil if the lock need not be safe in a partition. It differs from safety if
@@ -39,12 +42,11 @@ type evaluator struct {
 	limit     *checker.Limit          // the first that stopped the new figures or the re-check
 }
 
-// newEvaluator returns the evaluator of a check, whose present tolerances survey has found.
-func newEvaluator(ctx context.Context, check *plan.Plan, survey *limits.Survey, present *report.Tolerances) (*evaluator, error) {
+// newEvaluator returns the evaluator of a check, without its present tolerances.
+func newEvaluator(ctx context.Context, check *plan.Plan, survey *limits.Survey, survivesPartition bool) (*evaluator, error) {
 	e := &evaluator{
 		knobs:  newKnobs(check),
 		ctx:    ctx,
-		before: present,
 		safety: survey,
 		loops:  availability.NewSurvey(ctx, check),
 		kinds:  availability.Kinds(&check.Request),
@@ -55,7 +57,7 @@ func newEvaluator(ctx context.Context, check *plan.Plan, survey *limits.Survey, 
 	slices.Reverse(e.kinds)
 
 	// New settings must be safe in a partition if the product can be, or the present ones are.
-	if e.tuning.Partition || slices.Contains(present.Survived, "partition") {
+	if e.tuning.Partition || survivesPartition {
 		e.partition = survey
 	}
 	// If that takes other parameters too, the durations must suffice once the user has set those.
@@ -67,6 +69,14 @@ func newEvaluator(ctx context.Context, check *plan.Plan, survey *limits.Survey, 
 		e.partition = limits.NewSurvey(ctx, repaired)
 	}
 	return e, nil
+}
+
+// margins returns the tolerances with the present settings.
+func (e *evaluator) margins() *report.Tolerances {
+	if e.before == nil {
+		e.before = e.findPresent()
+	}
+	return e.before
 }
 
 // setHeadroom says whether a choice must exceed the requirements by [report.HeadroomPercent], or
@@ -227,7 +237,7 @@ func (e *evaluator) keepsOutages(c choice) sweep.Answer {
 		return sweep.Safe
 	}
 	for _, kind := range report.OutageKinds() {
-		survived := e.before.Availability.Outage(kind).LastSafe
+		survived := e.margins().Availability.Outage(kind).LastSafe
 		if survived == "" {
 			continue
 		}
@@ -242,12 +252,12 @@ func (e *evaluator) keepsOutages(c choice) sweep.Answer {
 // keepsSafety tests that no figure about safety is worse than now.
 func (e *evaluator) keepsSafety(c choice) sweep.Answer {
 	values := e.trial(c).values
-	for _, limit := range limitsOf(e.before) {
+	for _, limit := range limitsOf(e.margins()) {
 		if answer := e.safety.KeepsLimit(values, limit); answer != sweep.Safe {
 			return answer
 		}
 	}
-	for _, kind := range e.before.Survived {
+	for _, kind := range e.margins().Survived {
 		if answer := e.safety.Survives(values, kind); answer != sweep.Safe {
 			return answer
 		}

@@ -23,6 +23,8 @@ import (
 	"lockcheck/checker/verdict/availability"
 )
 
+const jobTimeObstacle = "the lease must outlast your job too; give its length with --job-time"
+
 // Add sets t.Recommendation, if the check has something to meet and a lease to meet it with.
 // survey is the one that found t.
 func Add(ctx context.Context, check *plan.Plan, survey *limits.Survey, t *report.Tolerances) error {
@@ -48,7 +50,7 @@ func Add(ctx context.Context, check *plan.Plan, survey *limits.Survey, t *report
 
 	r, limit, err := find(ctx, check, survey, t)
 	if r != nil && restsOnDefaultJob(check, survey, t, r) {
-		r = withoutSettings(check, "the lease must outlast your job too; give its length with --job-time")
+		r = withoutSettings(check, jobTimeObstacle)
 	}
 	switch {
 	case r == nil:
@@ -70,16 +72,15 @@ func find(ctx context.Context, check *plan.Plan, survey *limits.Survey, present 
 		r.Undecided = true
 		return r, present.Limit, nil
 	}
-	name, value := untestedOption(check)
-	if name != "" && availability.TuningOf(check.Entry.Name).Partition { // settings would promise safety in a partition
-		r.Obstacle = "the model does not cover --" + name + " " + value
+	if r.Obstacle = uncoveredOption(check); r.Obstacle != "" {
 		return r, nil, nil
 	}
 
-	e, err := newEvaluator(ctx, check, survey, present)
+	e, err := newEvaluator(ctx, check, survey, slices.Contains(present.Survived, "partition"))
 	if err != nil {
 		return nil, nil, err
 	}
+	e.before = present
 	if err := fill(e, r); err != nil {
 		return nil, nil, err
 	}
@@ -201,14 +202,18 @@ func isAsked(r *report.Recommendation) bool {
 	return r.Pause+r.Delay+r.ClockJump+r.Work+r.Outage+r.MaxFailover != ""
 }
 
-// untestedOption returns a given option with a value that the model does not cover, if there is one.
-func untestedOption(c *plan.Plan) (name, value string) {
+// uncoveredOption says, as a clause, that the model does not cover a given option, although settings
+// would promise safety in a partition. Otherwise it returns "".
+func uncoveredOption(c *plan.Plan) string {
+	if !availability.TuningOf(c.Entry.Name).Partition {
+		return ""
+	}
 	for _, o := range c.Entry.Options() {
 		if value := c.Request.LoopOptions[o.Name]; o.Untested[value] != "" {
-			return o.Name, value
+			return "the model does not cover --" + o.Name + " " + value
 		}
 	}
-	return "", ""
+	return ""
 }
 
 // requirementsOf returns a recommendation that has the check's requirements, and no settings yet.
@@ -226,15 +231,7 @@ func requirementsOf(c *plan.Plan) *report.Recommendation {
 // fill searches for settings, and describes them in r. If none meet all requirements, it says what
 // stands in the way, and looks for a concession.
 func fill(e *evaluator, r *report.Recommendation) error {
-	chosen, found, fast := choose(e)
-
-	// Safety in a partition is a must only if the product's tuning promises it.
-	partitionOptional := e.partition != nil && !e.tuning.Partition
-	if !found && partitionOptional {
-		e.dropPartition()
-		chosen, found, fast = choose(e)
-	}
-
+	chosen, found, fast := chooseInPartitionIfPossible(e)
 	r.Varied = e.varied()
 	r.Fixed = e.fixed()
 	if e.undecided {
@@ -265,6 +262,18 @@ func fill(e *evaluator, r *report.Recommendation) error {
 		return concede(e, r)
 	}
 	return nil
+}
+
+// chooseInPartitionIfPossible is [choose], but drops safety in a partition if no settings have it. That is a
+// must only if the product's tuning promises it.
+func chooseInPartitionIfPossible(e *evaluator) (c choice, found, fast bool) {
+	c, found, fast = choose(e)
+	partitionOptional := e.partition != nil && !e.tuning.Partition
+	if found || !partitionOptional {
+		return c, found, fast
+	}
+	e.dropPartition()
+	return choose(e)
 }
 
 // addSettings adds the chosen options to r, and whether they are safe in a partition.
@@ -329,9 +338,7 @@ func addFigures(e *evaluator, chosen choice, r *report.Recommendation) error {
 	return nil
 }
 
-// concede sets r.Concession to settings that meet the user's requirements once we drop our own:
-// the headroom, safety in a partition, or both. The headroom goes first, so settings that are
-// said to be unsafe in a partition really are.
+// concede sets r.Concession, if there is one.
 func concede(e *evaluator, r *report.Recommendation) error {
 	if !isAsked(r) {
 		return nil
@@ -344,8 +351,27 @@ func concede(e *evaluator, r *report.Recommendation) error {
 		e.undecided = undecided
 	}()
 
+	chosen, concession := chooseWithConcession(e)
+	if concession == nil {
+		return nil
+	}
+	concession.Settings = e.changes(chosen)
+	options := optionValues(concession.Settings)
+	confirming, err := e.lock.With(plan.Change{Options: options})
+	if err != nil {
+		return err
+	}
+	concession.Command = verdict.RequirementsCommand(confirming)
+	r.Concession = concession
+	return recheck(e, options)
+}
+
+// chooseWithConcession returns settings that meet the user's requirements once we drop our own: the
+// headroom, safety in a partition, or both. The headroom goes first, so settings that are said to be
+// unsafe in a partition really are. The concession is nil if there are no such settings.
+func chooseWithConcession(e *evaluator) (choice, *report.Concession) {
 	concessions := []report.Concession{{Headroom: true}}
-	if partition != nil {
+	if e.partition != nil {
 		concessions = append(concessions, report.Concession{Partition: true}, report.Concession{Headroom: true, Partition: true})
 	}
 	for _, concession := range concessions {
@@ -356,22 +382,11 @@ func concede(e *evaluator, r *report.Recommendation) error {
 		if concession.Partition {
 			e.dropPartition()
 		}
-		chosen, _, meetsAll := choose(e)
-		if !meetsAll || e.undecided {
-			continue
+		if chosen, _, meetsAll := choose(e); meetsAll && !e.undecided {
+			return chosen, &concession
 		}
-
-		concession.Settings = e.changes(chosen)
-		options := optionValues(concession.Settings)
-		confirming, err := e.lock.With(plan.Change{Options: options})
-		if err != nil {
-			return err
-		}
-		concession.Command = verdict.RequirementsCommand(confirming)
-		r.Concession = &concession
-		return recheck(e, options)
 	}
-	return nil
+	return choice{}, nil
 }
 
 // recheck checks recommended options as the user will give them, without the search's shortcuts.

@@ -111,8 +111,11 @@ func shorten(e *evaluator, c choice) (choice, bool) {
 			break
 		}
 	}
-	if candidates == nil {
+	switch len(candidates) {
+	case 0:
 		return c, false
+	case 1:
+		return candidates[0], true
 	}
 
 	slices.SortStableFunc(candidates, func(a, b choice) int { return cmp.Compare(distance(a, e.present), distance(b, e.present)) })

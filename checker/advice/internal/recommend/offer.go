@@ -1,0 +1,143 @@
+package recommend
+
+import (
+	"cmp"
+	"context"
+	"math/big"
+	"strings"
+
+	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/limits"
+	"lockcheck/checker/internal/sweep"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verdict/availability"
+)
+
+// Offer finds the settings that [Add] would recommend for a timed check that fails. It computes no figures
+// to show, and leaves it to the caller to check the settings. figures are those of the lock's present
+// settings if the check has an outage or a failover time, and otherwise nil.
+func Offer(ctx context.Context, check *plan.Plan, figures *report.Availability) (*report.Offer, error) {
+	if offer := withoutLease(check, figures); offer != nil {
+		return offer, nil
+	}
+	if obstacle := uncoveredOption(check); obstacle != "" {
+		return &report.Offer{Obstacle: obstacle}, nil
+	}
+
+	survey := limits.NewSurvey(ctx, check)
+	e, err := newEvaluator(ctx, check, survey, survey.Withstands("partition"))
+	if err != nil {
+		return nil, err
+	}
+	var surveyErr error
+	e.findPresent = func() *report.Tolerances {
+		var present *report.Tolerances
+		present, surveyErr = presentTolerances(ctx, check, survey, figures)
+		e.undecided = e.undecided || surveyErr != nil || present.Limit != nil
+		return present
+	}
+
+	offer := searchOffer(e)
+	limit, err := e.outcome()
+	if limit != nil || e.undecided {
+		offer = &report.Offer{Obstacle: "the search for settings did not finish"}
+	}
+	return offer, cmp.Or(surveyErr, err)
+}
+
+// withoutLease returns the offer for a lock that no lease can help, or nil.
+func withoutLease(check *plan.Plan, figures *report.Availability) *report.Offer {
+	lease, _ := check.LeaseAndJobTime()
+	hasLease := lease != "none" && lease != "?"
+	if check.Request.MaxFailover == "" || figures == nil || figures.Gap == "" || hasLease && figures.Longest != "" {
+		if hasLease {
+			return nil
+		}
+		return &report.Offer{Obstacle: "the model has no lease to change"}
+	}
+
+	// The product's own settings may bound the takeover, but no search varies them.
+	var options []string
+	for _, s := range figures.Shortenings {
+		options = append(options, s.Option)
+	}
+	offer := &report.Offer{Obstacle: "no lease bounds the takeover"}
+	if options != nil {
+		offer.Advice = "To shorten it: " + strings.Join(options, "; ") + "."
+	}
+	return offer
+}
+
+// presentTolerances returns the margins that new settings should keep. They are empty after an error.
+func presentTolerances(ctx context.Context, check *plan.Plan, survey *limits.Survey, figures *report.Availability) (*report.Tolerances, error) {
+	present, err := survey.Tolerances()
+	if err != nil {
+		return &report.Tolerances{Availability: &report.Availability{}}, err
+	}
+	present.Availability = figures
+	if figures == nil {
+		err = availability.AddFigures(ctx, check, present)
+	}
+	return present, err
+}
+
+// searchOffer takes the same steps as [fill]: it keeps our own conditions if it can, and else concedes them.
+func searchOffer(e *evaluator) *report.Offer {
+	chosen, found, fast := chooseInPartitionIfPossible(e)
+	offer := &report.Offer{ModelOnly: e.lock.Entry.RunAgainst == ""}
+	if !found || !fast {
+		offer.Obstacle, offer.Advice = offerObstacle(e, chosen, found)
+		var concession *report.Concession
+		chosen, concession = chooseWithConcession(e)
+		if concession == nil {
+			offer.Impossible = true
+			return offer
+		}
+		offer.Obstacle, offer.Advice = "", ""
+		offer.LacksHeadroom = concession.Headroom
+		if concession.Partition {
+			offer.Advice = "These settings are unsafe in a partition."
+		}
+	}
+
+	if needsJobTime(e) {
+		return &report.Offer{Obstacle: jobTimeObstacle}
+	}
+	offer.Settings = e.changes(chosen)
+	return offer
+}
+
+// offerObstacle says why no settings with headroom meet the requirements, and what would help. If found
+// is true, only the failover time is missed.
+func offerObstacle(e *evaluator, closest choice, found bool) (why, advice string) {
+	if !found {
+		why, remedy := obstacle(e)
+		return why, cmp.Or(remedy.Advice, e.outageRemedy())
+	}
+	why = "no " + e.lease.Name + " allows a takeover within " + e.lock.Request.MaxFailover
+	if closest.lease > e.lease.floor {
+		why += " and is long enough for the rest"
+	}
+	return why, e.outageRemedy()
+}
+
+// outageRemedy returns the product's own advice for a required outage, or "".
+func (e *evaluator) outageRemedy() string {
+	if e.lock.Request.Outage == "" {
+		return ""
+	}
+	return e.tuning.Instead.Advice
+}
+
+// needsJobTime reports whether settings would rest on a default job, although a long one breaks the lock.
+func needsJobTime(e *evaluator) bool {
+	work, hasWork := e.lock.Duration("work")
+	if !hasWork || !caveat.LacksJobTime(&e.lock.Config) {
+		return false
+	}
+	if renewal := caveat.Renewal(&e.lock.Config); renewal != nil && renewal.Every != "" {
+		return false
+	}
+	return e.safety.Survives(map[string]*big.Rat{work.Flag: limits.LongJobTime(e.lock)}) != sweep.Safe
+}
