@@ -35,6 +35,8 @@ type Exposure struct {
 	// CrossResource says how an old holder can write one resource after a newer holder wrote another,
 	// if a SAFE check did not require that order. It is nil if the model has one resource.
 	CrossResource *FaultEffect
+	// FurtherPause is what one more pause does to a timed SAFE check. It is nil unless a harm was found.
+	FurtherPause *FaultEffect
 	// ExtraClient is what one more client does to a SAFE check. It is nil unless a harm was found.
 	ExtraClient *FaultEffect
 	// Enough is for an untimed UNSAFE whose run has a pause or a delay. It may be nil.

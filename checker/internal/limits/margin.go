@@ -94,7 +94,7 @@ func AddMargin(ctx context.Context, p *plan.Plan, r *report.Report) error {
 		return nil
 	}
 
-	err := searchMargin(ctx, p, r.Margin, d, r.Result.Verdict)
+	err := cmp.Or(searchMargin(ctx, p, r.Margin, d, r.Result.Verdict), addOtherCause(ctx, p, r.Margin))
 	if r.Margin.Fault == "delay" && r.Margin.LastSafe != "" {
 		caveat.NoteDelayLimit(&p.Config, r)
 	}

@@ -261,6 +261,7 @@ func (l *line) flip(t *report.Threshold, v murphi.DurationSetting, last int, tex
 	}
 	if t.Margin != nil && grows {
 		l.fill(t.Margin, s, text)
+		return safe, unsafe, addOtherCause(l.ctx, l.Plan, t.Margin)
 	}
 	return safe, unsafe, nil
 }

@@ -25,6 +25,8 @@ func (a *app) compareCommand() *cobra.Command {
 			"them without faults, under each fault alone, and under all faults together.\n" +
 			"A cell that loses data fails the command, unless you add --expect any. With\n" +
 			"--baseline, only a changed cell does; `lockcheck init A,B,C` sets that up.\n" +
+			"With --pause, --delay, --clock-jump, --outage or --max-failover, the table has\n" +
+			"each lock's limits, and the settings with which one that fails would pass.\n" +
 			"The protocols' parameters and durations are flags too, such as --clients 3.\n" +
 			"For models in Go, locktest.Baseline runs the same table in `go test`.\n\n" +
 			"With a suite, a YAML file (- is standard input), compare runs its checks and\n" +
@@ -33,6 +35,7 @@ func (a *app) compareCommand() *cobra.Command {
 			"Without arguments, compare checks the whole library with each storage guard.\n" +
 			"That only reports, and takes a minute the first time; results are cached.",
 		Example: "  " + coreTable + "\n" +
+			"  lockcheck compare redis etcd --job-time 20s --pause 8s --max-failover 60s\n" +
 			"  lockcheck compare ttl-fencing mine.murphi --faults pause,crash --expect safe\n" +
 			"  lockcheck compare zkqueue-fencing mine.murphi --expect no-data-loss\n" +
 			"  lockcheck compare locks.yaml --report junit=locks.xml\n" +

@@ -2,11 +2,17 @@ package cli
 
 import (
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"lockcheck/checker/advice"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/out"
 )
@@ -43,7 +49,7 @@ func (a *app) thresholdCommand() *cobra.Command {
 			"  lockcheck threshold k8s --pause 20s --outage 60s\n" +
 			"  lockcheck threshold ttl --vary max-pause --faults pause=1\n" +
 			"  lockcheck threshold ttl-watchdog --vary ttl --renew 10s --faults pause=1",
-		Args: oneTarget,
+		Args: oneLockToMeasure,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runThreshold(cmd, o, args[0]) },
 	}
 	f := cmd.Flags()
@@ -59,6 +65,55 @@ func (a *app) thresholdCommand() *cobra.Command {
 	completeDurations(cmd, "vary")
 	a.limitFormats(cmd, func(format string, _ []string) error { return thresholdFormatError(cmd, o, format) })
 	return cmd
+}
+
+// oneLockToMeasure accepts one lock. For several, it gives the command that compares them with the same flags.
+func oneLockToMeasure(cmd *cobra.Command, args []string) error {
+	locks := splitNames(args)
+	isUnknown := func(name string) bool {
+		_, err := plan.Open(name)
+		return err != nil
+	}
+	if len(locks) < 2 || slices.ContainsFunc(locks, isUnknown) {
+		return oneTarget(cmd, args)
+	}
+
+	command := []string{"lockcheck compare"}
+	for _, name := range locks {
+		command = append(command, phrase.Shell(name))
+	}
+	compare, _, _ := cmd.Root().Find([]string{"compare"})
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		isParam := f.Annotations[paramOf] != nil
+		if isParam || compare.Flag(f.Name) != nil && f.Name != "full" { // --full means something else there
+			command = append(command, flagAsTyped(f)...)
+		}
+	})
+
+	advice := "to compare several, run"
+	if !slices.ContainsFunc([]string{"pause", "delay", "clock-jump", "outage", "max-failover"}, cmd.Flags().Changed) {
+		advice = "to compare several, add your --pause and --job-time to"
+	}
+	return fmt.Errorf("threshold takes one lock; %s\n%s", advice, strings.Join(command, " "))
+}
+
+// flagAsTyped returns the words that give a flag its value.
+func flagAsTyped(f *pflag.Flag) (words []string) {
+	values := []string{f.Value.String()}
+	if setting, isSetting := f.Value.(settingValue); isSetting && setting.Kind() == request.List {
+		values = setting.Values(setting.request)
+	}
+	for _, value := range values {
+		switch f.NoOptDefVal {
+		case "":
+			words = append(words, "--"+f.Name, phrase.Shell(value))
+		case value:
+			words = append(words, "--"+f.Name)
+		default:
+			words = append(words, "--"+f.Name+"="+phrase.Shell(value))
+		}
+	}
+	return words
 }
 
 func (o *thresholdOptions) asksForSummary(cmd *cobra.Command) bool {

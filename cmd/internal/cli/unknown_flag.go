@@ -62,6 +62,9 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return cmp.Or(a.sizedFaultHint(cmd, name, kind), faultHint(kind))
 	}
 
+	if slices.Contains(takeoverWords, name) && slices.Contains(flags, "max-failover") {
+		return didYouMean("--max-failover")
+	}
 	if hint := a.serverSettingHint(name); hint != "" && faults != nil {
 		return hint
 	}
@@ -183,6 +186,9 @@ func (a *app) serverSettingHint(flag string) string {
 	}
 	return ""
 }
+
+// takeoverWords are guesses at the flag for the longest takeover, which results call by that name.
+var takeoverWords = []string{"takeover", "max-takeover", "takeover-time"}
 
 // renewalWords describe a lock that renews. As a fault, they would stop a renewal that it may not have.
 var renewalWords = []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}

@@ -67,13 +67,21 @@ func Matches(query string, entries []specs.Entry, answerLast bool) (string, erro
 // replicationTerms are the Redis features that users expect to make a failover safe.
 var replicationTerms = []string{"WAIT", "min-replicas-to-write"}
 
-// directAnswer says which fault a query is about, or returns "".
+// externalEffects are words for work that cannot check a fencing token.
+var externalEffects = []string{"payment", "payments", "charge", "email", "emails", "e-mail", "idempotency"}
+
+// directAnswer says which fault or advice a query is about, or returns "".
 func directAnswer(query string) string {
 	for _, term := range replicationTerms {
 		if isOneOf(query, []string{term, "Redis " + term}) {
 			answer := "Redis's " + term + " does not cover a failover, because the promoted replica can still lack the lock."
 			return paragraph(answer) + "    lockcheck check redis --faults failover\n"
 		}
+	}
+	if isOneOf(query, externalEffects) {
+		answer := "No lock keeps a payment or an email from happening twice, because two clients can both act as holder. " +
+			"Make it idempotent: give each one a unique key that its receiver accepts only once."
+		return paragraph(answer) + "    lockcheck check etcd --fencing --property mutual-exclusion\n"
 	}
 	if hint := FaultHint(query); hint != "" {
 		return paragraph("With any protocol: " + hint + ".")

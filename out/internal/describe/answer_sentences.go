@@ -197,6 +197,9 @@ func assumedScope(r *report.Report) (text string) {
 	if r.ExampleLease != "" {
 		text += ", with an example lease of " + r.ExampleLease
 	}
+	if hasSizedFault := slices.ContainsFunc(r.Config.Faults, func(f report.Fault) bool { return f.Length != "" }); hasSizedFault {
+		text += ifWorkStops(r, ", ")
+	}
 	if r.NeedsFencedReads && uncheckedData(r) == "" {
 		text += ", " + IfReadsAreFenced
 	}
@@ -472,7 +475,7 @@ func promiseSentences(r *report.Report) []string {
 	})
 	listedAsRisk := exposure.BothAct != nil
 	if twoHolders && !listedAsRisk {
-		sentences = append(sentences, "Two clients can still both act as holder, so an email could be sent twice.")
+		sentences = append(sentences, "Two clients can still both act as holder"+happensTwice+".")
 	}
 	return sentences
 }

@@ -268,7 +268,6 @@ func choiceLegend(t *Table) []Term {
 	}
 	for _, term := range []Term{
 		{"LOST", "the holder can lose the lock in an outage of the store of that length"},
-		{"LATE", "a dead holder can block the others for that long"},
 		{"NEVER", "a dead holder can block the others for good"},
 	} {
 		if has(term.Word) {

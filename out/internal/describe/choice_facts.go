@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -50,7 +51,11 @@ func withAllResults(lock *report.Candidate) report.MatrixRow {
 	row.Caveats = maps.Clone(row.Caveats)
 	add := func(c *report.MatrixCell) {
 		row.Cells = append(row.Cells, *c)
-		row.Caveats[c.Faults] = c.Check.Caveats
+		caveats := slices.Clone(c.Check.Caveats)
+		for i := range caveats { // without its advice, which check gives, a problem is the same for several locks
+			caveats[i].Brief = cmp.Or(caveats[i].Brief, caveats[i].Problem)
+		}
+		row.Caveats[c.Faults] = caveats
 	}
 
 	if lock.Check != nil { // only that check knows whether a requirement uses a setting
@@ -73,11 +78,16 @@ func withAllResults(lock *report.Candidate) report.MatrixRow {
 // choiceAssumptions lists the conditions of every safe cell and limit, grouped by the locks that share them.
 func choiceAssumptions(m *report.Matrix) []string {
 	var shared Shared
-	locks := 0 // that have any
+	locks := 0               // that have any
+	var environment []string // such as "no latency (--travel)", which is about no lock in particular
 	for i := range m.Rows {
 		clauses := assumptionsOf(&m.Rows[i])
 		for _, clause := range clauses {
-			shared.Add(m.Rows[i].Name(), clause)
+			if strings.HasSuffix(clause, " (--drift)") || strings.HasSuffix(clause, " (--travel)") {
+				environment = appendNew(environment, clause)
+			} else {
+				shared.Add(m.Rows[i].Name(), clause)
+			}
 		}
 		locks += min(len(clauses), 1)
 	}
@@ -90,15 +100,19 @@ func choiceAssumptions(m *report.Matrix) []string {
 	if slices.ContainsFunc(m.Choice.Locks, func(lock report.Candidate) bool { return len(lock.Cells) > 0 }) {
 		texts = append(texts, jobAssumption(m))
 	}
+	if len(groups) > 0 && len(shared.names[groups[0][0]]) == locks {
+		environment = append(environment, groups[0]...)
+		groups = groups[1:]
+	}
+	texts = append(texts, strings.Join(environment, "; "))
 	for _, group := range groups {
-		text := strings.Join(group, "; ")
-		if len(shared.names[group[0]]) < locks {
-			text = namesOf(group[0]) + ": " + text
-		}
-		texts = append(texts, text)
+		texts = append(texts, namesOf(group[0])+": "+strings.Join(group, "; "))
 	}
 	return texts
 }
+
+// openingOfRequirement matches what a condition need not repeat in a list of assumptions.
+var openingOfRequirement = regexp.MustCompile(`^The result for --\S+ assumes that `)
 
 // assumptionsOf returns the conditions of a lock's cells as clauses. It omits the lease, which has a row.
 func assumptionsOf(row *report.MatrixRow) (clauses []string) {
@@ -114,7 +128,7 @@ func assumptionsOf(row *report.MatrixRow) (clauses []string) {
 				isNoLease := func(item string) bool { return !strings.HasPrefix(item, "a lease of ") }
 				clauses = appendNew(clauses, filter(strings.Split(condition.Text, ", "), isNoLease)...)
 			case !slices.Contains(row.Caveats[c.Faults].Warnings().Texts(), condition.Sentences):
-				clauses = appendNew(clauses, prose.Uncapitalize(condition.Text))
+				clauses = appendNew(clauses, prose.Uncapitalize(openingOfRequirement.ReplaceAllString(condition.Text, "")))
 			}
 		}
 		if isDeclaredExemption(row, c) {
@@ -142,9 +156,13 @@ func offerNotes(choice *report.Choice) []string {
 			continue
 		}
 
-		text := "checked, with " + fmt.Sprint(report.HeadroomPercent) + "% to spare"
-		if offer.LacksHeadroom {
-			text = "checked, but with less than " + fmt.Sprint(report.HeadroomPercent) + "% to spare"
+		text := "checked," + withHeadroom()
+		takeover := (&report.Candidate{Check: offer.Check}).Requirement(failoverFlag)
+		switch {
+		case offer.LacksHeadroom:
+			text = fmt.Sprintf("checked, but with less than %d%% to spare", report.HeadroomPercent)
+		case takeover != nil && !hasRoomForTakeover(takeover.Availability, takeover.Value):
+			text += " except in the takeover"
 		}
 		if offer.ModelOnly {
 			text += "; no test runs a real client"
@@ -211,7 +229,7 @@ func notCheckedText(m *report.Matrix) string {
 		items = append(items, "a second pause")
 	}
 
-	const named = 3
+	const named = 2
 	kinds := slices.SortedStableFunc(slices.Values(choice.OtherFaults), words.CompareProminence)
 	if len(kinds) > named+1 {
 		kinds = append(kinds[:named:named], fmt.Sprint(len(kinds)-named, " other faults"))
@@ -229,19 +247,19 @@ func otherFaultsCommand(m *report.Matrix) string {
 	return "lockcheck compare " + m.Choice.OtherFaultsCommand
 }
 
-// choiceSeeWhy returns the command for one failure that no other settings were found to mend, or "".
+// choiceSeeWhy returns the command for one failure that no offer explains, or "".
 func choiceSeeWhy(m *report.Matrix) string {
-	unmended := *m
-	unmended.Rows = nil
+	unexplained := *m
+	unexplained.Rows = nil
 	missed := ""
-	for i, lock := range m.Choice.Locks {
-		if !lock.Fails() || fitOf(m, &m.Choice.Locks[i]) == fitsWithSettings {
+	for _, lock := range m.Choice.Locks {
+		if !lock.Fails() || lock.Offer != nil {
 			continue
 		}
-		unmended.Rows = append(unmended.Rows, lock.MatrixRow)
+		unexplained.Rows = append(unexplained.Rows, lock.MatrixRow)
 		if lock.Check != nil {
 			missed = cmp.Or(missed, CheckCommand(lock.Check.Report, lock.Check.Command))
 		}
 	}
-	return cmp.Or(seeWhy(&unmended), missed)
+	return cmp.Or(seeWhy(&unexplained), missed)
 }

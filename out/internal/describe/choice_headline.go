@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
@@ -75,7 +76,7 @@ func choiceHeadline(m *report.Matrix) string {
 		text = strings.Join(fitClauses(byFit, goal), "; ") + "."
 	}
 
-	sentences := []string{text, ourLeases(slices.Concat(fixable, byFit[failsAsItIs])), choiceOfJob(m)}
+	sentences := []string{text, ourLeases(m.Choice, byFit[failsAsItIs]), choiceOfJob(m)}
 	for _, lock := range locks {
 		if lock.Ambiguity != "" {
 			sentences = append(sentences, "For "+lock.Name()+", "+lock.Ambiguity)
@@ -103,8 +104,18 @@ func fitClauses(byFit map[fit][]report.Candidate, goal string) (clauses []string
 	for _, group := range groupBy(byFit[failsAsItIs], failureOf) {
 		add(group, "can "+failureOf(group[0]), "can "+failureOf(group[0]))
 	}
-	add(byFit[fitUnknown], "is not fully checked", "are not fully checked")
+	for _, group := range groupBy(byFit[fitUnknown], needsShortJob) {
+		if needsShortJob(group[0]) {
+			add(group, "depends on the job's length", "depend on the job's length")
+		} else {
+			add(group, "is not fully checked", "are not fully checked")
+		}
+	}
 	return clauses
+}
+
+func needsShortJob(lock report.Candidate) bool {
+	return slices.ContainsFunc(lock.Cells, func(c report.MatrixCell) bool { return jobBound(&c) != "" })
 }
 
 // failureOf says how a lock fails, after "can".
@@ -122,28 +133,33 @@ func failureOf(lock report.Candidate) string {
 	return phrase.And(harms)
 }
 
+// needOtherSettings says of some locks whose settings fall short: ours, or the user's.
 func needOtherSettings(locks []report.Candidate) string {
-	text := namesOfLocks(locks) + prose.Verb(len(locks), " needs", " need") + " other settings"
-	if !slices.ContainsFunc(locks, hasOurLease) {
-		return text + " than yours"
+	var clauses []string
+	for _, group := range groupBy(locks, hasOurLease) {
+		than := "yours"
+		if hasOurLease(group[0]) {
+			than = prose.Verb(len(group), "our example", "our examples")
+		}
+		clauses = append(clauses, namesOfLocks(group)+prose.Verb(len(group), " needs", " need")+" other settings than "+than)
 	}
-	return text
+	return strings.Join(clauses, ", and ")
 }
 
-// ourLeases says which of some failing locks were not checked with the user's lease, or returns "".
-func ourLeases(failing []report.Candidate) string {
-	ours := filter(failing, hasOurLease)
+// ourLeases says which failing locks might pass with the user's lease, which is unknown, or returns "".
+func ourLeases(choice *report.Choice, failing []report.Candidate) string {
+	failsBySize := func(c report.MatrixCell) bool {
+		kind, _, _ := strings.Cut(c.Faults, "=")
+		return c.Verdict == words.Unsafe && (kind == "none" || choice.Sizes[kind] != "" && !strings.Contains(c.Faults, ","))
+	}
+	isMissed := func(q report.Requirement) bool { return q.Verdict == checker.Unsafe }
+	ours := filter(failing, func(lock report.Candidate) bool {
+		return hasOurLease(lock) && (slices.ContainsFunc(lock.Cells, failsBySize) || slices.ContainsFunc(lock.Requirements(), isMissed))
+	})
 	if len(ours) == 0 {
 		return ""
 	}
-	subject := prose.Verb(len(ours), "That lease is our example", "Those leases are our examples")
-	if len(ours) < len(failing) {
-		subject = prose.Verb(len(ours), "The lease of ", "The leases of ") + namesOfLocks(ours) + prose.Verb(len(ours), " is our example", " are our examples")
-	}
-	if slices.ContainsFunc(ours, func(lock report.Candidate) bool { return lock.Offer == nil }) {
-		return subject + "; give yours with --ttl."
-	}
-	return subject + ", not yours."
+	return "For " + namesOfLocks(ours) + ", the lease is only our example. Give yours with --ttl."
 }
 
 // choiceOfJob says that the cells rest on jobs whose length the user did not give, or returns "".

@@ -77,7 +77,7 @@ func worstRisk(r *report.Report) (clause string, more int) {
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", 0
 	}
-	faultBreaks := len(breaking(e.Faults)) > 0
+	faultBreaks := len(breaking(e.Faults)) > 0 || e.FurtherPause != nil && e.FurtherPause.Outcome == report.Breaks
 	jobBreaks := losesUpdate(e.Reading) || crossesResources(e)
 	if !faultBreaks && !jobBreaks && !extraClientBreaks(e) {
 		return "", 0
@@ -115,6 +115,9 @@ func (r Risk) String() string {
 	}
 	return r.Text + " (" + r.Flags + ")"
 }
+
+// happensTwice ends a clause about two holders with what that means for work that storage cannot reject.
+const happensTwice = ", so a payment or an email can happen twice"
 
 // blindJob is the condition of a claim that is not known to hold for a job that reads.
 const blindJob = "the job writes without reading"
@@ -158,9 +161,9 @@ func risksOutside(r *report.Report) (heading string, risks []Risk) {
 		risks = append(risks, extraClientRisk(r))
 	}
 	if e.BothActWithoutFault {
-		risks = append(risks, Risk{Text: "two clients can act as holder without any fault", Flags: e.BothAct.Flags})
+		risks = append(risks, Risk{Text: "two clients can act as holder without any fault" + happensTwice, Flags: e.BothAct.Flags})
 	} else if e.BothAct != nil {
-		risks = append(risks, Risk{Text: "two clients can still both act as holder", Flags: e.BothAct.Flags})
+		risks = append(risks, Risk{Text: "two clients can still both act as holder" + happensTwice, Flags: e.BothAct.Flags})
 	}
 
 	heading = noOtherFault(r)
@@ -188,6 +191,9 @@ func faultRisks(r *report.Report) (risks []Risk) {
 	if isTimedSafe(r) { // it names every fault
 		broken = byProminence(report.WithOutcome(e.Faults, report.Breaks))
 	}
+	if e.FurtherPause != nil { // it is the likeliest fault of all
+		risks = append(risks, furtherPauseRisk(r))
+	}
 	harmful := slices.Concat(broken, report.WithOutcome(e.Faults, report.Minor))
 	for _, fault := range harmful {
 		name := faultOf(r, fault.Kind).Short
@@ -203,12 +209,23 @@ func faultRisks(r *report.Report) (risks []Risk) {
 	return risks
 }
 
+// furtherPauseRisk names the harm that one more pause than the check allows is known to cause.
+func furtherPauseRisk(r *report.Report) Risk {
+	name := "one more pause"
+	isSinglePause := func(f report.Fault) bool { return f.Kind == "pause" && f.Budget != nil && *f.Budget == 1 }
+	if slices.ContainsFunc(r.Config.Faults, isSinglePause) {
+		name = "a second pause"
+	}
+	effect := r.Exposure.FurtherPause
+	return Risk{Text: name + " can " + wording(r, effect.Property).Harm, Flags: effect.Flags, isFault: true}
+}
+
 // noOtherFault says that no single fault outside a SAFE check breaks the lock. It returns "" unless
 // the model has such faults, and searches of the requested size have ruled out each.
 func noOtherFault(r *report.Report) string {
 	e := r.Exposure
 	count := func(outcome report.Outcome) int { return len(report.WithOutcome(e.Faults, outcome)) }
-	someMayBreak := count(report.Breaks) > 0 || count(report.NotDecided) > 0
+	someMayBreak := count(report.Breaks) > 0 || count(report.NotDecided) > 0 || e.FurtherPause != nil
 	noneModelled := count(report.NotModelled) == len(e.Faults)
 	checkedSmaller := e.Size != ""
 	if someMayBreak || noneModelled || checkedSmaller {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -163,13 +164,31 @@ func tradeCost(r *report.Recommendation) string {
 
 // tradeText introduces settings that give up some margin for a faster takeover.
 func tradeText(r *report.Recommendation) string {
-	text := prose.Sentence(tradeCost(r)) + " The smallest change"
+	var qualities []string
+	if hasRoomForTakeover(r.Availability, r.MaxFailover) {
+		qualities = append(qualities, "leaves it some room")
+	}
 	if asksToSurvive(r) {
 		others := *r
 		others.MaxFailover = "" // the first sentence has named it
-		text += " that also meets " + requirements(&others)
+		qualities = append(qualities, "also meets "+requirements(&others))
+	}
+
+	text := prose.Sentence(tradeCost(r)) + " The smallest change"
+	if qualities != nil {
+		text += " that " + strings.Join(qualities, " and ")
 	}
 	return text + " is:"
+}
+
+// hasRoomForTakeover reports whether some figures, which may be nil, meet a failover time with headroom.
+func hasRoomForTakeover(figures *report.Availability, maxFailover string) bool {
+	if figures == nil {
+		return false
+	}
+	longest, err := time.ParseDuration(figures.Longest)
+	required, _ := time.ParseDuration(maxFailover)
+	return err == nil && longest*(100+report.HeadroomPercent) <= required*100
 }
 
 // requirements names what was asked: "a pause of 5s with 20% to spare, and a takeover within 1m".
@@ -178,7 +197,7 @@ func requirements(r *report.Recommendation) string {
 }
 
 // requirementsWith names what was asked. spare follows the durations that the lock must survive,
-// but not the takeover time, which gets no headroom.
+// but not the takeover time, which gets headroom only where that fits.
 func requirementsWith(r *report.Recommendation, spare string) string {
 	var survive []string
 	add := func(what, duration string) {

@@ -45,7 +45,7 @@ func verdictLimits(m *report.Matrix) (notes []string) {
 	}
 	isFenced := func(row report.MatrixRow) bool { return row.Fenced }
 	if slices.ContainsFunc(m.Rows, isFenced) && len(m.Properties) == 0 {
-		notes = append(notes, "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder.")
+		notes = append(notes, "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder"+happensTwice+".")
 	}
 	return notes
 }

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 
@@ -33,6 +34,8 @@ func marginValues(m *report.Margin) string {
 		return "undecided: " + m.Limit
 	case m.FirstUnsafe == "":
 		return fmt.Sprintf("no limit was found: even a %s of %s is safe", m.Flag, m.End)
+	case m.BrokenBy != nil:
+		return fmt.Sprintf("no %s is safe, because --faults %s breaks the lock too", m.Flag, strings.Join(m.BrokenBy, ","))
 	case m.LastSafe == "":
 		return fmt.Sprintf("no value is safe, not even a %s of %s", m.Flag, m.FirstUnsafe)
 	}
@@ -46,6 +49,12 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	}
 	name := strings.ReplaceAll(m.Fault, "-", " ")
 	switch {
+	case m.BrokenBy != nil:
+		var causes []string
+		for _, kind := range m.BrokenBy {
+			causes = append(causes, words.FaultOf("", kind).Short)
+		}
+		return fmt.Sprintf("No limit on the %s helps, because %s %s the lock without one.", name, phrase.And(causes), prose.Verb(len(causes), "breaks", "break"))
 	case m.LastSafe == "" && m.Budget == nil:
 		return fmt.Sprintf("It is unsafe however short each %s is, because they may repeat and add up; --faults %[1]s=1 checks a single one.", name)
 	case m.LastSafe == "":
@@ -65,6 +74,8 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	}
 	// A lock that renews while it works does not need the warning that the work adds to the pause.
 	switch flag, value := "--"+m.WorkFlag, m.WorkTime; {
+	case flag == shutdownFlag && value == "0s":
+		faults += " " + stopsAtOnce
 	case value == "" || renewal != nil && renewal.Every != "" && (value == "0s" || flag == "--work" || m.WorkSteps == 0):
 	case value == "0s":
 		if flag == "--work" { // that is for one step, and users know the time of the whole job
@@ -77,6 +88,25 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 		faults += " if the work takes " + value
 	}
 	return prose.Sentence(withLease(renewal) + faults)
+}
+
+// shutdownFlag is the time that a leader takes to stop its work, and stopsAtOnce the condition that it is 0s.
+const (
+	shutdownFlag = "--shutdown"
+	stopsAtOnce  = "if the leader stops at once"
+)
+
+// ifWorkStops returns a separator and [stopsAtOnce] if a result rests on that default, and otherwise "".
+func ifWorkStops(r *report.Report, separator string) string {
+	isAssumed := func(d report.Duration) bool {
+		return "--"+d.Flag == shutdownFlag && d.Default && d.Value == "0s" && !d.Idle && !d.Unused
+	}
+	// A guard in storage makes the limit independent of how soon an old leader stops.
+	isUnguarded := !slices.ContainsFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" })
+	if isUnguarded && slices.ContainsFunc(r.Config.Durations, isAssumed) {
+		return separator + stopsAtOnce
+	}
+	return ""
 }
 
 // leasePhrase returns a text like "a 30s lease that is renewed every 10s", or "" for nil.

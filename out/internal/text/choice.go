@@ -41,7 +41,24 @@ func (t *matrixPrinter) choice() {
 		}
 		t.add("")
 	}
-	t.paragraphs(below...)
+	t.trimBlank()
+	for _, sentence := range below {
+		t.withWholeFlags(sentence)
+	}
+}
+
+// withWholeFlags wraps a text that ends in flags, and keeps each flag beside its value.
+func (t *matrixPrinter) withWholeFlags(text string) {
+	parts := strings.Split(text, " --")
+	line := parts[0]
+	for _, flag := range parts[1:] {
+		if prose.Columns(line+" --"+flag) > term.Width {
+			t.add(line)
+			line = " "
+		}
+		line += " --" + flag
+	}
+	t.add(line)
 }
 
 // withShortSettings returns a grid from which the longest settings have been taken until it fits, and a

@@ -35,6 +35,7 @@ func OfSafe(ctx context.Context, check *plan.Plan) (*report.Exposure, error) {
 	if e.BothAct == nil {
 		e.BothAct = t.bothAct(ctx)
 	}
+	e.FurtherPause = t.furtherPause(ctx)
 	e.Faults = append(t.otherFaults(ctx), t.unmodelled()...)
 	if check.Request.Timed {
 		t.tryLongJob(ctx, e.Faults)

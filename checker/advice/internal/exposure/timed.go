@@ -52,3 +52,27 @@ func (t *table) immuneWithoutRules() (immune []report.FaultEffect) {
 	}
 	return immune
 }
+
+// furtherPause returns what one more pause than a timed check allows does, or nil unless that is harmful.
+// Pauses add up, and a client that has had one is likely to have another.
+func (t *table) furtherPause(ctx context.Context) *report.FaultEffect {
+	faults := slices.Clone(t.check.Settings.Faults)
+	i := slices.IndexFunc(faults, func(f murphi.FaultBudget) bool { return f.Kind == "pause" && f.Max > 0 })
+	if !t.check.Request.Timed || i < 0 {
+		return nil
+	}
+	faults[i].Max++
+
+	list := murphi.FaultList(faults)
+	paused, ok := t.derive(ctx, scenario{}, plan.WithFaults(&t.check.Config, list))
+	if !ok {
+		return nil
+	}
+	effect := t.classify(ctx, paused, t.budget.Alone).FaultEffect
+	if effect.Outcome != report.Breaks && effect.Outcome != report.Minor {
+		return nil
+	}
+	effect.Kind = "pause"
+	effect.Flags = "--faults " + list
+	return &effect
+}

@@ -35,6 +35,7 @@ type evaluator struct {
 
 	headroom *big.Rat            // the factor by which the requirements are exceeded
 	outage   time.Duration       // with headroom
+	failover time.Duration       // the longest takeover to allow
 	kinds    []report.OutageKind // of the required outage; nil if there is none
 
 	safe      map[string]sweep.Answer // by durations
@@ -52,6 +53,7 @@ func newEvaluator(ctx context.Context, check *plan.Plan, survey *limits.Survey, 
 		kinds:  availability.Kinds(&check.Request),
 		safe:   map[string]sweep.Answer{},
 	}
+	e.failover = parseDuration(check.Request.MaxFailover)
 	e.setHeadroom(true)
 	// Calls that fail are retried, so they make the longest search. Another kind may decide first.
 	slices.Reverse(e.kinds)
@@ -164,7 +166,7 @@ func (e *evaluator) failsOver(c choice) sweep.Answer {
 		return sweep.Safe
 	}
 	settings := e.trial(c)
-	return e.loops.FailsOver(cmp.Or(settings.product, settings.takeover), parseDuration(e.lock.Request.MaxFailover))
+	return e.loops.FailsOver(cmp.Or(settings.product, settings.takeover), e.failover)
 }
 
 // isSafe is [evaluator.decideSafety] with a cache.

@@ -115,9 +115,9 @@ func offerObstacle(e *evaluator, closest choice, found bool) (why, advice string
 		why, remedy := obstacle(e)
 		return why, cmp.Or(remedy.Advice, e.outageRemedy())
 	}
-	why = "no " + e.lease.Name + " allows a takeover within " + e.lock.Request.MaxFailover
+	why = "no lease allows a takeover within " + e.lock.Request.MaxFailover
 	if closest.lease > e.lease.floor {
-		why += " and is long enough for the rest"
+		why += " and meets the rest"
 	}
 	return why, e.outageRemedy()
 }

@@ -3,17 +3,53 @@ package recommend
 import (
 	"cmp"
 	"math"
+	"math/big"
 	"slices"
 	"time"
 
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/internal/sweep"
+	"lockcheck/checker/report"
 )
 
-// choose returns settings that meet the requirements. It first lengthens the present durations
+// choose is [meetRequirements], but new settings also leave the failover time its headroom, if both margins fit.
+func choose(e *evaluator) (c choice, found, fast bool) {
+	c, found, fast = meetRequirements(e)
+	hasHeadroom := e.headroom.Cmp(big.NewRat(1, 1)) > 0
+	if found && fast && hasHeadroom && c != e.present && e.failover > 0 && !e.undecided {
+		c = withRoomForTakeover(e, c)
+	}
+	return c, found, fast
+}
+
+// withRoomForTakeover shortens a choice until it fails over with headroom. It returns c itself if the
+// other requirements would lose theirs, or if c keeps the present margins and the shorter one does not.
+func withRoomForTakeover(e *evaluator, c choice) choice {
+	required := e.failover
+	defer func() {
+		e.failover = required
+		e.undecided = false // c stands, even if these further searches are undecided
+	}()
+
+	e.failover = required * 100 / (100 + report.HeadroomPercent)
+	if e.passes(c, e.failsOver) {
+		return c
+	}
+	shorter, ok := shorten(e, c)
+	if !ok || e.undecided {
+		return c
+	}
+	isTrade := func(c choice) bool { return c.below(e.present) || !e.passes(c, e.keepsOutages, e.keepsSafety) }
+	if !isTrade(c) && isTrade(shorter) {
+		return c
+	}
+	return shorter
+}
+
+// meetRequirements returns settings that meet the requirements. It first lengthens the present durations
 // until they are safe and outlast the outage, and then shortens them to meet the failover time.
 // If found is true and fast is false, no settings meet that time too, and these come closest.
-func choose(e *evaluator) (c choice, found, fast bool) {
+func meetRequirements(e *evaluator) (c choice, found, fast bool) {
 	c = e.present
 	if needsLongerDurations(e) {
 		scaled, ok := scale(e)

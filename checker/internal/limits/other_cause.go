@@ -1,0 +1,44 @@
+package limits
+
+import (
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
+)
+
+// addOtherCause sets m.BrokenBy if no size of the margin's fault is safe, and the check's other faults
+// break the lock without it. The margin would otherwise blame a fault that may be harmless.
+func addOtherCause(ctx context.Context, p *plan.Plan, m *report.Margin) error {
+	others := slices.DeleteFunc(slices.Clone(p.Settings.Faults), func(f murphi.FaultBudget) bool { return f.Kind == m.Fault })
+	hasNoSafeSize := m.LastSafe == "" && m.FirstUnsafe != ""
+	if !hasNoSafeSize || len(others) == 0 {
+		return nil
+	}
+
+	change := plan.WithFaults(&p.Config, murphi.FaultList(others))
+	change.Task = "the other faults"
+	change.Safety = true
+	change.Advisory = true
+	answer := p.Try(ctx, change, plan.Effort{Budget: budget.HarmOfSettings, First: true})
+	if answer.Outcome() != plan.Found {
+		return checker.Bug(answer.Err)
+	}
+
+	for _, q := range answer.Result.Properties {
+		if q.Decision != checker.Violated || q.Trace == nil {
+			continue
+		}
+		for _, step := range q.Trace.Steps {
+			if step.Fault != "" && !slices.Contains(m.BrokenBy, step.Fault) {
+				m.BrokenBy = append(m.BrokenBy, step.Fault)
+			}
+		}
+		break
+	}
+	return nil
+}
