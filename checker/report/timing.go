@@ -17,7 +17,8 @@ type Margin struct {
 	LastSafe, FirstUnsafe string
 
 	// BrokenBy lists other faults of the check that break the lock without Fault, so that no value is safe.
-	BrokenBy []string
+	// It has a comma between them.
+	BrokenBy string
 
 	Adds  bool   // LastSafe is close to zero, because repeated faults add up
 	Below string // LastSafe rounded down to fewer digits

@@ -113,6 +113,28 @@ func BenchmarkAnyClients(b *testing.B) {
 	}
 }
 
+// BenchmarkChoice measures the table of four locks with durations, and its ratio to the commands that it
+// replaces: the verdicts alone, and threshold for the two locks that fail. The binary of -base, if any, runs those.
+func BenchmarkChoice(b *testing.B) {
+	const figures = " --job-time 20s --pause 8s --max-failover 60s"
+	const table = "compare redis redlock etcd zookeeper --no-cache" + figures
+	binary := binaryToMeasure(b)
+	var ours, quiet, verdicts, thresholds time.Duration
+	for b.Loop() {
+		ours += command{args: table, status: 1}.measure(b, binary)
+		quiet += command{args: table + " --quiet", status: 1}.measure(b, binary)
+		verdicts += command{args: table + " --quiet", status: 1}.measure(b, cmp.Or(*base, binary))
+		for _, lock := range []string{"redlock", "etcd"} {
+			thresholds += command{args: "threshold " + lock + figures, status: 1}.measure(b, cmp.Or(*base, binary))
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(ours.Seconds()/float64(b.N), "cpu-s/op")
+	b.ReportMetric(ours.Seconds()/(verdicts+thresholds).Seconds(), "ratio")
+	b.ReportMetric(ours.Seconds()/verdicts.Seconds(), "ratio-to-verdicts")
+	b.ReportMetric(quiet.Seconds()/verdicts.Seconds(), "quiet-ratio")
+}
+
 // BenchmarkWait measures how long users wait for a whole answer, whose searches run side by side.
 func BenchmarkWait(b *testing.B) {
 	benchmarkCommands(b, []command{

@@ -3,6 +3,7 @@ package limits
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
@@ -33,11 +34,13 @@ func addOtherCause(ctx context.Context, p *plan.Plan, m *report.Margin) error {
 		if q.Decision != checker.Violated || q.Trace == nil {
 			continue
 		}
+		var kinds []string
 		for _, step := range q.Trace.Steps {
-			if step.Fault != "" && !slices.Contains(m.BrokenBy, step.Fault) {
-				m.BrokenBy = append(m.BrokenBy, step.Fault)
+			if step.Fault != "" && !slices.Contains(kinds, step.Fault) {
+				kinds = append(kinds, step.Fault)
 			}
 		}
+		m.BrokenBy = strings.Join(kinds, ",")
 		break
 	}
 	return nil

@@ -34,8 +34,8 @@ func marginValues(m *report.Margin) string {
 		return "undecided: " + m.Limit
 	case m.FirstUnsafe == "":
 		return fmt.Sprintf("no limit was found: even a %s of %s is safe", m.Flag, m.End)
-	case m.BrokenBy != nil:
-		return fmt.Sprintf("no %s is safe, because --faults %s breaks the lock too", m.Flag, strings.Join(m.BrokenBy, ","))
+	case m.BrokenBy != "":
+		return fmt.Sprintf("no %s is safe, because --faults %s breaks the lock too", m.Flag, m.BrokenBy)
 	case m.LastSafe == "":
 		return fmt.Sprintf("no value is safe, not even a %s of %s", m.Flag, m.FirstUnsafe)
 	}
@@ -49,9 +49,9 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	}
 	name := strings.ReplaceAll(m.Fault, "-", " ")
 	switch {
-	case m.BrokenBy != nil:
+	case m.BrokenBy != "":
 		var causes []string
-		for _, kind := range m.BrokenBy {
+		for kind := range strings.SplitSeq(m.BrokenBy, ",") {
 			causes = append(causes, words.FaultOf("", kind).Short)
 		}
 		return fmt.Sprintf("No limit on the %s helps, because %s %s the lock without one.", name, phrase.And(causes), prose.Verb(len(causes), "breaks", "break"))
