@@ -37,7 +37,7 @@ func Offer(ctx context.Context, p *plan.Plan, figures *report.Availability) (*re
 		return nil, err
 	}
 	if err := p.RequireExactClients("a search for settings"); err != nil {
-		return &report.Offer{Obstacle: "the search for settings needs a number of clients"}, nil //nolint:nilerr // the verdict stands
+		return nil, err
 	}
 	return recommend.Offer(ctx, p, figures)
 }

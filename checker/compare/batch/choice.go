@@ -3,9 +3,11 @@ package batch
 import (
 	"context"
 
+	"lockcheck/checker"
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 )
@@ -68,11 +70,13 @@ func (b *Batch) Offers(ctx context.Context, queries []OfferQuery) ([]*report.Off
 		query.Request.Memory = share.Memory
 		return protect(query.Target.Name, func() error {
 			p, err := verdict.Plan(query.Target, query.Request)
-			if err != nil {
-				return err
+			if err == nil {
+				offers[i], err = advice.Offer(ctx, p, query.Figures)
 			}
-			offers[i], err = advice.Offer(ctx, p, query.Figures)
-			return err
+			if err != nil { // the verdict stands, even if the model refuses the search
+				offers[i] = &report.Offer{Obstacle: phrase.OneLine(err.Error())}
+			}
+			return checker.Bug(err)
 		})
 	})
 	return offers, err
