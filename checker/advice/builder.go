@@ -156,6 +156,16 @@ func extend(ctx context.Context, p *plan.Plan, r *report.Report, add func(contex
 	return add(ctx, p, r)
 }
 
+// AddShutdownLimit sets r.Work ahead of [Complete], if that is the time in which a leader has to stop and the
+// user did not give it. The headline of a SAFE states it.
+func AddShutdownLimit(ctx context.Context, p *plan.Plan, r *report.Report) error {
+	const flag = "shutdown"
+	if p.FlagOf("work") != flag || p.Given(flag) || r.Result.PlainTypes != nil || plan.AnswersAnyClients(r.Result) {
+		return nil
+	}
+	return extend(ctx, p, r, limits.AddWorkLimit)
+}
+
 // AddMargin sets r.Margin to the longest pause or delay that a timed plan
 // tolerates. If the work budget runs out, the margin holds the bounds found so
 // far; [Threshold] has no budget. It does nothing for an untimed plan or an

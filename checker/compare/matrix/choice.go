@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 )
 
 // This file makes the [report.Choice] of a table. It works on copies of the cells, so that the exit status
@@ -25,13 +26,43 @@ func (t *Table) IsChoice() bool {
 // AddChoice sets t.Choice. Call it after [Table.Run]. With offersSettings, it looks for settings
 // with which each failing lock passes.
 func (t *Table) AddChoice(ctx context.Context, b *batch.Batch, offersSettings bool) error {
-	if err := t.addChoice(ctx, b); err != nil || !offersSettings {
+	if err := t.addChoice(ctx, b); err != nil {
 		return err
 	}
-	return t.addOffers(ctx, b, func(i int) request.Request {
-		cells := t.rows[i].faultCells()
+
+	checkOf := func(lock int) request.Request {
+		cells := t.rows[lock].faultCells()
 		return checkOfCell(cells[len(cells)-1]) // it has the listed faults together
-	})
+	}
+	for i, r := range t.rows {
+		if len(r.Cells) == 0 {
+			continue
+		}
+		if err := t.addLease(i, checkOf(i)); err != nil {
+			return err
+		}
+	}
+	if !offersSettings {
+		return nil
+	}
+	return t.addOffers(ctx, b, checkOf)
+}
+
+// addLease gives a lock of the choice the lease of a request, unless its row has that. A config file may have
+// several locks, of which the request is about the one that fails. A requirement may use a lease that no cell does.
+func (t *Table) addLease(i int, req request.Request) error {
+	lock, target := &t.Choice.Locks[i], t.rows[i].column
+	usedByCell := lock.Lease != "" && (lock.Lease != "none" || !req.HasRequirements())
+	if usedByCell && !lock.Configured || !target.hasDurations() {
+		return nil
+	}
+	p, err := verdict.Plan(target.Target, asThreshold(req))
+	if err != nil {
+		return err
+	}
+	lock.Lease, _ = p.LeaseAndJobTime()
+	lock.GivenLease = givesLease(p)
+	return nil
 }
 
 // addChoice sets t.Choice without any offers.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
@@ -68,8 +69,8 @@ func (t *Table) requirementCheck(target *column) (suite.Check, error) {
 }
 
 // RequirementsTable returns the table for people, with its Choice. b must have run s, the suite that
-// [Requirements] made of req. Its checks have all faults together, so the table adds one for each.
-func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, req Request, offersSettings bool) (*report.Matrix, error) {
+// [Requirements] made of req with those notes. Its checks have all faults together, so the table adds one for each.
+func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, notes []string, req Request, offersSettings bool) (*report.Matrix, error) {
 	checks := b.Comparison.Checks
 	t, err := New(faultsOf(req))
 	if err != nil {
@@ -91,6 +92,7 @@ func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, req 
 	t.Failure, t.Gate, t.Failed = "", nil, false // the suite has judged the locks
 	t.Choice.Suite = b.Comparison
 	t.Choice.SuiteIsGate = req.hasExpectation() || b.Comparison.Baseline != ""
+	t.addSuiteNotes(notes)
 	t.Choice.Outage, t.Choice.MaxFailover = req.Outage, req.MaxFailover
 	for i := range t.Choice.Locks {
 		t.Choice.Locks[i].Check = checks[i].Unabridged()
@@ -102,6 +104,17 @@ func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, req 
 		err = t.addOffers(ctx, cells, func(i int) request.Request { return s.Checks[i].Request })
 	}
 	return &t.Matrix, err
+}
+
+// addSuiteNotes adds those that the choice lacks, such as which lock of a config file misses a requirement.
+func (t *Table) addSuiteNotes(notes []string) {
+	for _, note := range notes {
+		lock, text, _ := strings.Cut(note, ": ")
+		isSame := func(known string) bool { return strings.HasPrefix(known, lock) && strings.HasSuffix(known, text) }
+		if !slices.ContainsFunc(t.Choice.Notes, isSame) {
+			t.Choice.Notes = append(t.Choice.Notes, note)
+		}
+	}
 }
 
 // asksAboutSafety reports whether a request has more than its requirements.
@@ -162,20 +175,4 @@ func showsSafety(r *report.Report) bool {
 	}
 	keepsData := func(q checker.PropertyResult) bool { return words.LosesData(q.Name) && q.Decision == checker.Holds }
 	return r.Result.Verdict == checker.Safe || slices.ContainsFunc(r.Result.Properties, keepsData)
-}
-
-// addLease gives a lock of the choice its lease, unless a timed cell has. req is that of its requirements.
-func (t *Table) addLease(i int, req request.Request) error {
-	lock, target := &t.Choice.Locks[i], t.rows[i].column
-	usedByCell := lock.Lease != "" && lock.Lease != "none"
-	if usedByCell || !target.hasDurations() {
-		return nil
-	}
-	p, err := verdict.Plan(target.Target, asThreshold(req))
-	if err != nil {
-		return err
-	}
-	lock.Lease, _ = p.LeaseAndJobTime()
-	lock.GivenLease = givesLease(p)
-	return nil
 }

@@ -175,10 +175,10 @@ func searchMargin(ctx context.Context, p *plan.Plan, m *report.Margin, d murphi.
 	return err
 }
 
-// AddWorkLimit sets r.Work for a timed SAFE that depends on how long the work takes.
+// AddWorkLimit sets r.Work for a timed SAFE that depends on how long the work takes, unless it is set.
 func AddWorkLimit(ctx context.Context, p *plan.Plan, r *report.Report) error {
 	timedSafe := p.Request.Timed && r.Result.Verdict == checker.Safe
-	if !timedSafe || ctx.Err() != nil {
+	if !timedSafe || r.Work != nil || ctx.Err() != nil {
 		return nil
 	}
 	work, ok := p.Duration("work")

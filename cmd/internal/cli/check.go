@@ -86,6 +86,11 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return nil
 	}
 
+	if work.details.Repairs {
+		if err := advice.AddShutdownLimit(ctx, p, r); err != nil {
+			return a.specError(p, err)
+		}
+	}
 	screen := a.newScreen()
 	if err := a.printVerdict(screen, &o.display, r); err != nil {
 		return err

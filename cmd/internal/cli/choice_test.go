@@ -61,8 +61,8 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: "check redis --ttl 40s --faults pause=2" + figures, has: []string{"one more pause can overwrite data --faults pause=3"}},
 		{command: "threshold redis --ttl 30s", has: []string{"THRESHOLD the job and a client pause together must take under 30s"}},
 		{command: "threshold k8s", has: []string{"THRESHOLD your lock is safe from a client pause under 13s if the leader stops at once"}},
-		{command: "check k8s --pause 12.9s", has: []string{"SAFE for one client pause of up to 12.9s, if the leader stops at once"}},
-		{command: "check k8s --pause 5s --shutdown 1s", lacks: []string{"stops at once"}},
+		{command: "check k8s --pause 12.9s", has: []string{"SAFE for one client pause of up to 12.9s, if the leader stops within 100ms"}},
+		{command: "check k8s --pause 5s --shutdown 1s", lacks: []string{"the leader stops"}},
 		{command: "threshold etcd --max-failover 60s" + figures, level: effort.Standard, exit: cli.ExitUnsafe, has: []string{"--ttl 49s (now 60s)"}},
 		{command: "threshold redis --ttl 90s --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--ttl 50s (now 90s)"}},
 		{command: "threshold redis --ttl 90s --max-failover 36s" + figures, exit: cli.ExitUnsafe, has: []string{"--ttl 36s (now 90s)"}}, // only one margin fits
@@ -75,7 +75,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: "threshold redis etcd --ttl 40s --pause 8s", exit: cli.ExitUsage, has: []string{"lockcheck compare redis etcd --ttl 40s --pause 8s"}},
 		{command: "check redis --takeover 30s", exit: cli.ExitUsage, has: []string{"did you mean --max-failover?"}},
 		{command: "check object-store --takeover 30s", exit: cli.ExitUsage, lacks: []string{"--max-failover"}},
-		{command: "check ttl-fencing --faults pause", has: []string{"act as holder, so a payment or an email can happen twice"}},
+		{command: "check ttl-fencing --faults pause", has: []string{"act as holder: a payment or email can happen twice"}},
 		{command: "list payment", has: []string{"Make it idempotent"}},
 	} {
 		t.Run(c.command, func(t *testing.T) {

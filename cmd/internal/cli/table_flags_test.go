@@ -133,8 +133,11 @@ func TestCheckAgreesWithACellGivenOnlyTheFlagsShown(t *testing.T) {
 }
 
 func TestGateThatDropsFaultsSaysSoInEveryFormat(t *testing.T) {
-	const want = "failover and stale-leader. Run the table without --pause too."
 	for _, format := range effort.SampleInputs(t, 4, []string{"text", "md", "html", "json", "junit", "sarif", "github"}) {
+		want := "failover and stale-leader. Run the table without --pause too."
+		if format == "text" || format == "md" || format == "html" {
+			want = "not checked: a second pause, failover, partition and 9 other faults"
+		}
 		got := clitest.Run(t, "compare", "redis", "--fencing", "--pause", "45s", "--expect", "no-data-loss", "--format", format)
 		if got.Exit != cli.ExitOK || !strings.Contains(wordsOf(got.Out), wordsOf(want)) {
 			t.Errorf("%s exits %d:\n%s", format, got.Exit, got.Out)

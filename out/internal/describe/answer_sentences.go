@@ -197,9 +197,7 @@ func assumedScope(r *report.Report) (text string) {
 	if r.ExampleLease != "" {
 		text += ", with an example lease of " + r.ExampleLease
 	}
-	if hasSizedFault := slices.ContainsFunc(r.Config.Faults, func(f report.Fault) bool { return f.Length != "" }); hasSizedFault {
-		text += ifWorkStops(r, ", ")
-	}
+	text += ifLeaderStops(r)
 	if r.NeedsFencedReads && uncheckedData(r) == "" {
 		text += ", " + IfReadsAreFenced
 	}

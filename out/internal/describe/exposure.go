@@ -117,7 +117,7 @@ func (r Risk) String() string {
 }
 
 // happensTwice ends a clause about two holders with what that means for work that storage cannot reject.
-const happensTwice = ", so a payment or an email can happen twice"
+const happensTwice = ": a payment or email can happen twice"
 
 // blindJob is the condition of a claim that is not known to hold for a job that reads.
 const blindJob = "the job writes without reading"

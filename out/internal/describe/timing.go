@@ -96,17 +96,15 @@ const (
 	stopsAtOnce  = "if the leader stops at once"
 )
 
-// ifWorkStops returns a separator and [stopsAtOnce] if a result rests on that default, and otherwise "".
-func ifWorkStops(r *report.Report, separator string) string {
-	isAssumed := func(d report.Duration) bool {
-		return "--"+d.Flag == shutdownFlag && d.Default && d.Value == "0s" && !d.Idle && !d.Unused
+// ifLeaderStops ends the headline of a SAFE with the time in which the leader has to stop its work, if the user
+// did not give that. Otherwise it returns "".
+func ifLeaderStops(r *report.Report) string {
+	isAssumed := func(d report.Duration) bool { return "--"+d.Flag == shutdownFlag && d.Default }
+	limit := r.Work
+	if limit == nil || "--"+limit.Flag != shutdownFlag || limit.Undecided || limit.FirstUnsafe == "" || !slices.ContainsFunc(r.Config.Durations, isAssumed) {
+		return ""
 	}
-	// A guard in storage makes the limit independent of how soon an old leader stops.
-	isUnguarded := !slices.ContainsFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" })
-	if isUnguarded && slices.ContainsFunc(r.Config.Durations, isAssumed) {
-		return separator + stopsAtOnce
-	}
-	return ""
+	return ", if the leader stops within " + limit.FirstUnsafe
 }
 
 // leasePhrase returns a text like "a 30s lease that is renewed every 10s", or "" for nil.
