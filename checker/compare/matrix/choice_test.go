@@ -24,8 +24,8 @@ func TestOnlyALockThatFailsByItsDurationsGetsSettings(t *testing.T) {
 		offers bool
 		want   string // the lease, or "" for no offer
 	}{
-		{"the pause is too long", request.Request{Pause: "8s", Params: job}, true, "40s"},
-		{"the pause fails with a harmless fault too", request.Request{Pause: "8s", Faults: "renewal-stops", Params: job}, true, "40s"},
+		{"the pause is too long", request.Request{Pause: "8s", Params: job}, true, "40000"},
+		{"the pause fails with a harmless fault too", request.Request{Pause: "8s", Faults: "renewal-stops", Params: job}, true, "40000"},
 		{"it passes, if without headroom", request.Request{Pause: "4s", Params: job}, true, ""},
 		{"a fault without a size breaks it", request.Request{Pause: "8s", Faults: "reap", Params: job}, true, ""},
 		{"nobody wants settings", request.Request{Pause: "8s", Params: job}, false, ""},

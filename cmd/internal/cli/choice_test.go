@@ -46,12 +46,12 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		},
 		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings than yours", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
 		{command: two + " --max-failover 31s", exit: cli.ExitUnsafe, has: []string{"redis cannot meet them with any lease", "no settings as it is"}},
-		{command: two + " --max-failover 35s", exit: cli.ExitUnsafe, has: []string{"--ttl 35s as it is", "less than 20% to spare"}},
+		{command: two + " --max-failover 35s", exit: cli.ExitUnsafe, has: []string{"--PX 35000 as it is", "less than 20% to spare"}},
 		{command: two + " --expect any", has: []string{"redis can overwrite data", "only our example"}, lacks: []string{"passes with"}},
 		{command: two + " --faults reap", exit: cli.ExitUnsafe, has: []string{"reap UNSAFE UNSAFE"}, lacks: []string{"passes with"}},
-		{command: two + " --format json", exit: cli.ExitUnsafe, lacks: []string{"--ttl 40s"}},
-		{command: two + " --format md", exit: cli.ExitUnsafe, has: []string{"| passes with | `--ttl 40s` | as it is |", "a second pause"}, lacks: []string{"FAILED"}},
-		{command: two + " --format html", exit: cli.ExitUnsafe, has: []string{"<code>--ttl 40s</code>", "UNSAFE at 5s</button>", "a second pause"}},
+		{command: two + " --format json", exit: cli.ExitUnsafe, lacks: []string{"--PX"}},
+		{command: two + " --format md", exit: cli.ExitUnsafe, has: []string{"| passes with | `--PX 40000` | as it is |", "a second pause"}, lacks: []string{"FAILED"}},
+		{command: two + " --format html", exit: cli.ExitUnsafe, has: []string{"<code>--PX 40000</code>", "UNSAFE at 5s</button>", "a second pause"}},
 		{command: "compare redis redisson --pause 25s", exit: cli.ExitUnsafe, has: []string{"job < 5s UNSAFE at 20s"}}, // a failure elsewhere hides no default
 		{command: "compare k8s redisson --outage 7s", exit: cli.ExitUnsafe, has: []string{"outage of 7s OK <8s LOST at 6.9s", "not checked: failover, pause"}},
 
@@ -64,8 +64,8 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: "check k8s --pause 12.9s", has: []string{"SAFE for one client pause of up to 12.9s, if the leader stops within 100ms"}},
 		{command: "check k8s --pause 5s --shutdown 1s", lacks: []string{"the leader stops"}},
 		{command: "threshold etcd --max-failover 60s" + figures, level: effort.Standard, exit: cli.ExitUnsafe, has: []string{"--ttl 49s (now 60s)"}},
-		{command: "threshold redis --ttl 90s --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--ttl 50s (now 90s)"}},
-		{command: "threshold redis --ttl 90s --max-failover 36s" + figures, exit: cli.ExitUnsafe, has: []string{"--ttl 36s (now 90s)"}}, // only one margin fits
+		{command: "threshold redis --ttl 90s --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--PX 50000 (now 90000)"}},
+		{command: "threshold redis --ttl 90s --max-failover 36s" + figures, exit: cli.ExitUnsafe, has: []string{"--PX 36000 (now 90000)"}}, // only one margin fits
 		{
 			command: "check redis --ttl 40s --faults all --first" + figures, exit: cli.ExitUnsafe,
 			has: []string{"No limit on the clock jump helps, because a failover"}, lacks: []string{"even with 0s", "not even"},
