@@ -23,7 +23,7 @@ func choose(e *evaluator) (c choice, found, fast bool) {
 }
 
 // withRoomForTakeover shortens a choice until it fails over with headroom. It returns c itself if the
-// other requirements would lose theirs, or if c keeps the present margins and the shorter one does not.
+// other requirements would lose theirs, or if only that room would cost some of the present margins.
 func withRoomForTakeover(e *evaluator, c choice) choice {
 	required := e.failover
 	defer func() {
@@ -39,8 +39,10 @@ func withRoomForTakeover(e *evaluator, c choice) choice {
 	if !ok || e.undecided {
 		return c
 	}
-	isTrade := func(c choice) bool { return c.below(e.present) || !e.passes(c, e.keepsOutages, e.keepsSafety) }
-	if !isTrade(c) && isTrade(shorter) {
+	if c.below(e.present) { // it is a trade anyway
+		return shorter
+	}
+	if shorter.below(e.present) || !e.passes(shorter, e.keepsOutages, e.keepsSafety) {
 		return c
 	}
 	return shorter
