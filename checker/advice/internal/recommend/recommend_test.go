@@ -155,7 +155,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ product, words, want string }{
 		// The lease lasts for at least four heartbeats.
-		{"dynamodb-lock", "max-failover=10s", "[20>8 19.998s>6s* 5>2] 3 [refreshPeriod]"},
+		{"dynamodb-lock", "max-failover=10s", "[20>6 19.998s>4s* 5>1] 3 [refreshPeriod]"},
 		// The deadline is a number of retries.
 		{"consul", "outage=5s health-check=off", "[15s>15s 0>4] 2 [MonitorRetryTime]"},
 		// Nothing is required, but a partition is unsafe.

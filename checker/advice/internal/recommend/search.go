@@ -39,7 +39,7 @@ func withRoomForTakeover(e *evaluator, c choice) choice {
 	if !ok || e.undecided {
 		return c
 	}
-	if c.below(e.present) { // it is a trade anyway
+	if c.lease < e.present.lease { // it tolerates less anyway
 		return shorter
 	}
 	if shorter.below(e.present) || !e.passes(shorter, e.keepsOutages, e.keepsSafety) {
