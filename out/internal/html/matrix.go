@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"io"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -87,8 +88,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	data := map[string]any{
 		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Arguments": describe.CellArguments,
 		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell,
-		"FailsIn": func(column int, c *report.MatrixCell) bool { return gate.Fails(m, m.Rows[column].Cell(c.Faults)) },
-		"Matrix":  m, "Table": table, "Findings": suiteFindings(m), "Script": template.JS(matrixScript),
+		"FlagPerLine": func(flags string) string { return strings.ReplaceAll(flags, " --", "\n--") },
+		"FailsIn":     func(column int, c *report.MatrixCell) bool { return gate.Fails(m, m.Rows[column].Cell(c.Faults)) },
+		"Matrix":      m, "Table": table, "Findings": suiteFindings(m), "Script": template.JS(matrixScript),
 	}
 	if gate != nil && gate.Failures != nil && gate.Failures[0].Example.Property != nil {
 		f := gate.Failures[0].Example.Unabridged()
