@@ -13,8 +13,7 @@ import (
 // --drift, for example, still covers that flag if it withstands pauses of any number and length: its lease
 // can then end at any step, which is all that drift could cause.
 func (c *Cell) searchAnyLease() []FollowUp {
-	canPause := c.Target != nil && slices.Contains(c.Target.Peek().FaultKinds(), "pause")
-	if c.Result.Report == nil || c.Unmodelled == "" || !canPause {
+	if c.Result.Report == nil || c.Unmodelled == "" || !c.canPause() {
 		return nil
 	}
 
@@ -41,6 +40,10 @@ func (c *Cell) searchAnyLease() []FollowUp {
 		p := c.planFor(req)
 		c.CoversAnyLease = p != nil && p.Coverage(paused.Report) >= report.AnyLease
 	})
+}
+
+func (c *Cell) canPause() bool {
+	return c.Target != nil && slices.Contains(c.Target.Peek().FaultKinds(), "pause")
 }
 
 // withUnlimitedPauses returns an untimed check of the cell, in which pauses and the cell's own
