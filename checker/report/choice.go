@@ -59,6 +59,8 @@ type Offer struct {
 	LacksHeadroom bool
 	// ModelOnly is as in [Recommendation].
 	ModelOnly bool
+	// Uncovered is as in [Compared], for the check with the settings.
+	Uncovered string
 	// Check is the SAFE check with the settings.
 	Check *Compared
 }

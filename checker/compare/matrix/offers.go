@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 )
 
 // addOffers gives each failing lock of t.Choice the settings with which it passes. checkOf returns the
@@ -42,9 +43,13 @@ func (t *Table) addOffers(ctx context.Context, b *batch.Batch, checkOf func(lock
 		if lock.Offer.Settings == nil {
 			continue
 		}
-		check, err := t.checkWith(t.rows[i].column, checkOf(i), lock.Offer.Settings)
+		target := t.rows[i].column
+		check, err := t.checkWith(target, checkOf(i), lock.Offer.Settings)
 		if err != nil {
 			return err
+		}
+		if plan, err := verdict.Plan(target.Target, check.Request); err == nil && asksAboutSafety(t.req) { // the check reports an error
+			lock.Offer.Uncovered = notModelled(texts(t.gaps(target, plan)))
 		}
 		checks.add(check, func(result *report.Compared) { lock.Offer = confirmed(lock.Offer, result) })
 	}

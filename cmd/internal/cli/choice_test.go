@@ -45,7 +45,21 @@ func TestChoiceAndItsFigures(t *testing.T) {
 			lacks: []string{"has no effect", "takeover"},
 		},
 		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings than yours", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
-		{command: two + " --max-failover 31s", exit: cli.ExitUnsafe, has: []string{"redis cannot meet them with any lease", "no settings as it is"}},
+		{command: two + " --max-failover 31s", exit: cli.ExitUnsafe, has: []string{"redis cannot meet them with any lease", "none found as it is", "give --renew"}},
+		{command: two + " --max-failover 31s --renew 10s --ttl 15s", exit: cli.ExitUnsafe, lacks: []string{"give --renew", "outlasts this lease"}},
+		{
+			command: "compare consul-go redis --job-time 5s --pause 12s --max-failover 30s", level: effort.Standard, exit: cli.ExitUnsafe,
+			has: []string{"SAFE <15s", "consul-go: no lease allows a takeover within 30s"}, lacks: []string{"the pause safe", "give --renew"},
+		},
+		{
+			command: "compare consul-go redis --job-time 5s --pause 30s", level: effort.Standard, exit: cli.ExitUnsafe,
+			has: []string{"none found --PX 45000", "no lease makes the pause safe", "A longer --LockDelay may cover the pause"},
+		},
+		{command: "check consul-go --job-time 5s --pause 30s --LockDelay 45s", level: effort.Standard},
+		{
+			command: "compare redis redisson --fencing --max-failover 8s" + figures, exit: cli.ExitUnsafe,
+			has: []string{"--PX 6000", "redis: The job outlasts this lease"}, lacks: []string{"redisson: The job outlasts"},
+		},
 		{command: two + " --max-failover 35s", exit: cli.ExitUnsafe, has: []string{"--PX 35000 as it is", "less than 20% to spare"}},
 		{command: two + " --expect any", has: []string{"redis can overwrite data", "only our example"}, lacks: []string{"passes with"}},
 		{command: two + " --faults reap", exit: cli.ExitUnsafe, has: []string{"reap UNSAFE UNSAFE"}, lacks: []string{"passes with"}},
@@ -104,6 +118,13 @@ func TestChoiceAndItsFigures(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestChoiceSaysWhatAnOfferLeavesUnchecked(t *testing.T) {
+	command := "compare " + clitest.HeartbeatFile + " redisson --pause 19s"
+	expectExit(t, command, cli.ExitUnsafe, "Both can meet your requirements")
+	expectExit(t, command+" --job-time 20s", cli.ExitUnsafe, "is not fully checked with those")
+	expectExit(t, command+" --job-time 20s", cli.ExitUnsafe, "to spare; --job-time 20s is not modelled")
 }
 
 // A table for people tries more than the exit status needs, and none of that may reach a program.

@@ -241,7 +241,7 @@ func settingsCell(m *report.Matrix, lock *report.Candidate) ChoiceCell {
 		}
 		return ChoiceCell{Text: prose.OneLine(strings.Join(flags, " ")), IsFlags: true}
 	case cannotFit:
-		return ChoiceCell{Text: "no settings"}
+		return ChoiceCell{Text: "none found"}
 	}
 	return ChoiceCell{Text: "unknown"}
 }

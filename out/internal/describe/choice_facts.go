@@ -164,6 +164,9 @@ func offerNotes(choice *report.Choice) []string {
 		case takeover != nil && !hasRoomForTakeover(takeover.Availability, takeover.Value):
 			text += " except in the takeover"
 		}
+		if offer.Uncovered != "" {
+			text += "; " + offer.Uncovered
+		}
 		if offer.ModelOnly {
 			text += "; no test runs a real client"
 		}

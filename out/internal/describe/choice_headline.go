@@ -70,7 +70,7 @@ func choiceHeadline(m *report.Matrix) string {
 	switch {
 	case len(locks) > 1 && len(passing) == len(locks):
 		text = allOf(len(locks)) + " meet " + goal + "."
-	case len(locks) > 1 && len(passing)+len(fixable) == len(locks):
+	case len(locks) > 1 && len(passing)+len(fixable) == len(locks) && !slices.ContainsFunc(fixable, hasUncoveredOffer):
 		text = allOf(len(locks)) + " can meet " + goal + ", but " + needOtherSettings(fixable) + "."
 	default:
 		text = strings.Join(fitClauses(byFit, goal), "; ") + "."
@@ -98,6 +98,9 @@ func fitClauses(byFit map[fit][]report.Candidate, goal string) (clauses []string
 	}
 	if fixable := byFit[fitsWithSettings]; fixable != nil {
 		clauses = append(clauses, needOtherSettings(fixable))
+		if partly := filter(fixable, hasUncoveredOffer); len(partly) > 0 {
+			add(partly, "is not fully checked with those", "are not fully checked with those")
+		}
 	}
 	impossible := "cannot meet " + goal + " with any lease"
 	add(byFit[cannotFit], impossible, impossible)
@@ -113,6 +116,9 @@ func fitClauses(byFit map[fit][]report.Candidate, goal string) (clauses []string
 	}
 	return clauses
 }
+
+// hasUncoveredOffer reports whether a lock's offered settings were checked for only a part of the question.
+func hasUncoveredOffer(lock report.Candidate) bool { return lock.Offer.Uncovered != "" }
 
 func needsShortJob(lock report.Candidate) bool {
 	return slices.ContainsFunc(lock.Cells, func(c report.MatrixCell) bool { return jobBound(&c) != "" })

@@ -5,6 +5,7 @@ import (
 	"context"
 	"math/big"
 	"strings"
+	"time"
 
 	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/internal/limits"
@@ -87,14 +88,13 @@ func searchOffer(e *evaluator) *report.Offer {
 	chosen, found, fast := chooseInPartitionIfPossible(e)
 	offer := &report.Offer{ModelOnly: e.lock.Entry.RunAgainst == ""}
 	if !found || !fast {
-		offer.Obstacle, offer.Advice = offerObstacle(e, chosen, found)
 		var concession *report.Concession
 		chosen, concession = chooseWithConcession(e)
 		if concession == nil {
 			offer.Impossible = true
+			offer.Obstacle, offer.Advice = offerObstacle(e)
 			return offer
 		}
-		offer.Obstacle, offer.Advice = "", ""
 		offer.LacksHeadroom = concession.Headroom
 		if concession.Partition {
 			offer.Advice = "These settings are unsafe in a partition."
@@ -105,21 +105,42 @@ func searchOffer(e *evaluator) *report.Offer {
 		return &report.Offer{Obstacle: jobTimeObstacle}
 	}
 	offer.Settings = e.changes(chosen)
+	if job := unrenewedJob(e); job > chosen.lease {
+		offer.Advice = strings.TrimSpace(offer.Advice + " The job outlasts this lease, so it can lose the lock at every run.")
+	}
 	return offer
 }
 
-// offerObstacle says why no settings with headroom meet the requirements, and what would help. If found
-// is true, only the failover time is missed.
-func offerObstacle(e *evaluator, closest choice, found bool) (why, advice string) {
+// offerObstacle says why no settings meet the requirements, and what would help. Call it after all
+// concessions, or it may blame a requirement that only lacks headroom.
+func offerObstacle(e *evaluator) (why, advice string) {
+	closest, found, _ := meetRequirements(e)
 	if !found {
 		why, remedy := obstacle(e)
-		return why, cmp.Or(remedy.Advice, e.outageRemedy())
+		advice = cmp.Or(remedy.Advice, e.outageRemedy())
+		if e.tuning.Wait != "" && e.pace != nil && e.lock.Request.Pause != "" { // the search only shortens a wait
+			advice = strings.TrimSpace(advice + " A longer --" + e.pace.Name + " may cover the pause, and was not tried.")
+		}
+		return why, advice
 	}
 	why = "no lease allows a takeover within " + e.lock.Request.MaxFailover
 	if closest.lease > e.lease.floor {
 		why += " and meets the rest"
 	}
-	return why, e.outageRemedy()
+	if _, canRenew := e.lock.DurationOf("renew"); canRenew && unrenewedJob(e) > 0 {
+		advice = "That is without renewals. If your code renews the lock, give --renew."
+	}
+	return why, cmp.Or(e.outageRemedy(), advice)
+}
+
+// unrenewedJob returns the job's time if the lease is known not to be renewed, and otherwise 0.
+func unrenewedJob(e *evaluator) time.Duration {
+	work, hasWork := e.lock.Duration("work")
+	renewal := caveat.Renewal(&e.lock.Config)
+	if !hasWork || renewal == nil || renewal.Every != "" {
+		return 0
+	}
+	return parseDuration(work.Text)
 }
 
 // outageRemedy returns the product's own advice for a required outage, or "".

@@ -434,7 +434,7 @@ func obstacle(e *evaluator) (string, report.OutageRemedy) {
 		pause := e.lock.Request.Pause
 		remedy, known := product.Remedy("pause", subject.WithHeadroom(parseDuration(pause)))
 		if known && pause != "" {
-			return "no durations make the pause safe", remedy
+			return "no lease makes the pause safe", remedy
 		}
 	}
 

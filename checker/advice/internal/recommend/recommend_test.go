@@ -181,7 +181,7 @@ func TestObstacleNamesWhatNoDurationCures(t *testing.T) {
 	for _, c := range []struct{ product, words, obstacle, option string }{
 		{"consul", "outage=5s outage-kind=silent", "no durations keep the lock through the outage if calls are never answered", ""},
 		{"k8s", "release=before-stop pause=1s", "no leader-elect-lease-duration of up to 24h is enough", ""},
-		{"consul", "pause=60s", "no durations make the pause safe", "health-check"},
+		{"consul", "pause=60s", "no lease makes the pause safe", "health-check"},
 		{"patroni", "failsafe_mode=true pause=1s", "the model does not cover --failsafe_mode true", ""},
 	} {
 		if r := recommendation(t, plantest.Product(c.product, "partition"), c.words); r.Options != "" || r.Obstacle != c.obstacle || r.Remedy.Option != c.option {
