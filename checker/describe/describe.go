@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/caveat"
@@ -23,6 +24,7 @@ func Result(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Repo
 	if res.Gaps != nil { // the caveats and conditions are those of what the searches have shown
 		r := Result(ctx, p, res.WithoutGaps())
 		r.Result = report.WithGaps(r.Result, res.Gaps...)
+		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, alsoSafe) })
 		return r
 	}
 	if res.Varied != nil {
@@ -76,14 +78,15 @@ func noteDurations(p *plan.Plan, r *report.Report) {
 	}
 }
 
-// safeWithDurationsNote names the job's time if that is ours, since only a timed check tries a long job.
+const alsoSafe = "it is also SAFE with your durations"
+
+// safeWithDurationsNote names the job's time if that is ours.
 func safeWithDurationsNote(p *plan.Plan) string {
-	const note = "it is also SAFE with your durations"
 	if !caveat.LacksJobTime(&p.Config) {
-		return note + " (--timing bounded)"
+		return alsoSafe + " (--timing bounded)"
 	}
 	_, time := p.LeaseAndJobTime()
-	return note + " and a job of " + time + "; give yours with --job-time"
+	return alsoSafe + " and a job of " + time + "; give yours with --job-time"
 }
 
 // defaultsAreMinor reports whether the only durations are the defaults of a user's model, whose

@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
 
 func TestPassAnswersTheQuestion(t *testing.T) {
@@ -79,6 +80,7 @@ func TestPassAnswersTheQuestion(t *testing.T) {
 func TestDefaultsOfAUsersModel(t *testing.T) {
 	starter := string(plantest.Must(os.ReadFile("../../specs/starter/starter.murphi")))
 	forgetsReads := plantest.Text(starter, "if READS = fenced then newest := token[c]; end;", "")
+	onlyExclusion := plantest.Text(specs.Starter, "t >= newest", "true", "severity 1", "severity 1 on-request")
 	keepsFirstHolder := plantest.Heartbeat(
 		"  newest: token_t; ", "  first: client;\n  newest: token_t; ",
 		"undefine holder; version := 0;", "undefine holder; undefine first; version := 0;",
@@ -93,6 +95,8 @@ func TestDefaultsOfAUsersModel(t *testing.T) {
 		{plantest.Text(starter), "faults=pause", "safe."},
 		{forgetsReads, "faults=pause", "unsafe with --reads fenced --workload rmw"},
 		{forgetsReads, "faults=pause workload=write", "safe."},
+		{forgetsReads, "faults=pause property=grant-exclusion", "safe."},
+		{onlyExclusion, "faults=pause", "unsafe with --reads fenced --workload rmw"},
 		{plantest.Heartbeat(), "pause=5s faults=crash", "safe."},
 		{keepsFirstHolder, "pause=5s", "unsafe with --timing any"},
 		{keepsFirstHolder, "pause=5s property=no-stale-write", "safe."},
@@ -108,12 +112,15 @@ func TestDefaultsOfAUsersModel(t *testing.T) {
 // With --timing bounded, the first of these would be INCOMPLETE.
 func TestNoteOnDurationsNamesOurJob(t *testing.T) {
 	for flags, want := range map[string]string{
-		"--ttl 30s --faults crash":               "it is also SAFE with your durations and a job of 0s; give yours with --job-time",
+		"--travel 1ms --faults crash":            "it is also SAFE with your durations and a job of 0s; give yours with --job-time",
 		"--ttl 30s --faults crash --job-time 5s": "it is also SAFE with your durations (--timing bounded)",
 	} {
 		if notes := plantest.CheckWith(t, "redis", plantest.Flags(flags)).Notes; !slices.Contains(notes, want) {
 			t.Errorf("%s: the notes are %q", flags, notes)
 		}
+	}
+	if r := plantest.CheckWith(t, "redis", plantest.Flags("--ttl 30s --faults crash")); strings.Contains(strings.Join(r.Notes, " "), "SAFE") {
+		t.Errorf("%s has the notes %q", r.Result.Verdict, r.Notes)
 	}
 }
 

@@ -146,7 +146,8 @@ func TestFixFitsHowTheTimerIsWritten(t *testing.T) {
 
 func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
 	m := edited(specs.HeartbeatStarter, "writing, done }", "writing, done, dead }", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
-		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
+		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>",
+		"phase[c] = writing); end;", "phase[c] = writing | phase[c] = dead); end;")
 	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more", "call note_stop")
 }
 

@@ -200,7 +200,7 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 	var entries []string
 	for i, d := range draws {
 		checked := clitest.Run(t, append([]string{"check", "--json"}, d.args()...)...)
-		p, err := planner.Plan(target, d.request())
+		p, err := verdict.PlanOn(&planner, target, d.request())
 		if (err != nil) != (checked.Exit == cli.ExitUsage) {
 			t.Errorf("%s: check says %q, the API %v", d.args(), checked.Err, err)
 		}

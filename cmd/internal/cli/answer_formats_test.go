@@ -99,7 +99,7 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 		{"check ttl-fencing --faults pause", "text md html", "the token comes from the script that sets the key, not from a later INCR"},
 		{"check zkqueue-fencing --faults restart", "text md html", "the ensemble keeps its data"},
 		{"check redlock --nodes 3 --faults failover", "text md html", "no node has a replica"},
-		{"check ttl --ttl 10s --job-time 1s --pause 5s", "text md html", "whether the lock can get stuck for good; that needs --timing any"},
+		{"check ttl --ttl 10s --job-time 1s --pause 5s", "text md html", "no latency (--travel)"},
 		{"check ttl --ttl 30s --job-time 2m --renew 10s --faults none", "text md html", "renewals come in time"},
 		{"check redlock --nodes 3 --ttl 8s --job-time 3s --clock-jump 2s", "text md html", "the client's other steps take no time (--work)"},
 		{"check" + redisPy + " --pause 25s", "text md html", threadLocal},

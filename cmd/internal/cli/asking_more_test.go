@@ -47,7 +47,7 @@ var pollsInLine = [][2]string{
 	{"procedure reset(", "function is_next(c: client): boolean; begin return isundefined(next) | next = c; end;\nprocedure reset("},
 	{"  --! delay [0, inf) restarts", `rule "Ask"  --! delay [0, inf)
 			runs(c, idle) ==> begin phase[c] := waiting; note_request(c); end;
-		rule "Poll"  --! delay [2s, 2s]
+		rule "Poll"  --! delay [2s, 2s] while phase[c] = waiting
 			runs(c, waiting) ==> begin if isundefined(next) then next := c; end; end;
 		--! delay [0, 2s] restarts`},
 	{"runs(c, idle) & isundefined(holder)", "runs(c, waiting) & isundefined(holder) & is_next(c)"},

@@ -13,6 +13,7 @@ import (
 
 	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
@@ -178,6 +179,24 @@ func requireOneHarm(t *testing.T, table []string) {
 	if !slices.Equal(inJSON, want) {
 		t.Errorf("JSON has %v, but CSV %v", inJSON, want)
 	}
+
+	// The table of limits has the harm's words in place of the property's name.
+	if hasLimits := slices.ContainsFunc(table, regexp.MustCompile(`^--(pause|delay|clock-jump)=`).MatchString); hasLimits {
+		for _, format := range []string{"text", "md", "html"} {
+			shown := oneLine(in(format))
+			for _, harm := range want {
+				label := words.HarmLabel(harm)
+				if words.LosesData(harm) {
+					label = "UNSAFE"
+				}
+				if !strings.Contains(shown, label) {
+					t.Errorf("%s lacks %q for %s:\n%s", format, label, harm, shown)
+				}
+			}
+		}
+		return
+	}
+
 	slices.Sort(want)
 	for format, pattern := range map[string]string{"md": `\*\*(?: ?<sup>[\d,]+</sup>)? ([a-z-]+)(?: ?<sup>[\d,]+</sup>)? \|`, "html": `<small>([a-z-]+)</small>`} {
 		var got []string

@@ -71,8 +71,8 @@ func (a *app) thresholdCommand() *cobra.Command {
 func oneLockToMeasure(cmd *cobra.Command, args []string) error {
 	locks := splitNames(args)
 	isUnknown := func(name string) bool {
-		_, err := plan.Open(name)
-		return err != nil
+		target, err := plan.Open(name)
+		return err != nil || target.Err() != nil // a config file is no model
 	}
 	if len(locks) < 2 || slices.ContainsFunc(locks, isUnknown) {
 		return oneTarget(cmd, args)
