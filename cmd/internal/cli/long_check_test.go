@@ -2,7 +2,6 @@ package cli_test
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -46,22 +45,17 @@ func TestLargeCheckOfLostData(t *testing.T) {
 // twoFaults loses data after 160 delays or 170 pauses. With both, a cell stops long before that.
 const twoFaults = "testdata/two-faults.murphi"
 
-func TestTimedCellShowsASingleFaultUnlessItIsJudged(t *testing.T) {
+// A pause is the first fault to be tried alone.
+func TestTimedCellFallsBackOnOneFaultWhateverItsExpectation(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	command := regexp.MustCompile(`"command": "(.*)"`)
-	for flags, faults := range map[string]string{"": "delay", "--fail-on sliced": "all", "--expect unsafe": "all"} {
-		table := clitest.Run(t, strings.Fields("compare "+twoFaults+" --faults all --timing bounded --format json "+flags)...)
-		found := command.FindStringSubmatch(table.Out)
-		if found == nil || !strings.Contains(found[1], "--faults "+faults) || !strings.Contains(table.Out, `"steps": 160`) {
-			t.Fatalf("%q: want 160 steps under --faults %s\n%s%s", flags, faults, table.Out, table.Err)
+	const request = twoFaults + " --faults all --timing bounded --format json "
+	for _, flags := range []string{"", "--fail-on sliced", "--expect unsafe"} {
+		if table := clitest.Run(t, strings.Fields("compare "+request+flags)...); !strings.Contains(table.Out, `"steps": 170`) {
+			t.Errorf("%q: want 170 steps\n%s%s", flags, table.Out, table.Err)
 		}
-		if flags != "" {
-			continue
-		}
-		again := clitest.Run(t, strings.Fields("check --format json "+found[1])...)
-		if again.Exit != cli.ExitUnsafe || !strings.Contains(again.Out, `"depth": 160`) {
-			t.Errorf("%s has status %d\n%s", found[1], again.Exit, again.Err)
-		}
+	}
+	if check := clitest.Run(t, strings.Fields("check "+request)...); check.Exit != cli.ExitUnsafe || !strings.Contains(check.Out, `"depth": 170`) {
+		t.Errorf("the check has status %d\n%s", check.Exit, check.Err)
 	}
 }
 

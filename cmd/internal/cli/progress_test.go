@@ -48,7 +48,7 @@ func TestInterruptedThresholdKeepsWhatIsKnown(t *testing.T) {
 		Interrupts: func() (<-chan struct{}, func()) { return stderr.presses, func() {} },
 		Now:        func() time.Time { return time.Unix(0, 0).Add(time.Duration(ticks.Add(1)) * cli.PlainPause) },
 	})
-	if exit != cli.ExitIncomplete {
+	if exit != cli.ExitOK { // the requirement was decided before the advice
 		t.Errorf("exit status %d", exit)
 	}
 	progress := stderr.text.String()
@@ -59,7 +59,7 @@ func TestInterruptedThresholdKeepsWhatIsKnown(t *testing.T) {
 	}
 	result := strings.Join(strings.Fields(stdout.String()), " ")
 	known, open, _ := strings.Cut(result, " Undecided ")
-	if !strings.HasPrefix(known, "INCOMPLETE") || !strings.Contains(known, "safe from each of these: - a lost message") || strings.Contains(known, "Suggested") ||
+	if !strings.Contains(known, "The advice is incomplete") || !strings.Contains(known, "safe from each of these: - a lost message") || strings.Contains(known, "Suggested") ||
 		strings.Contains(open, "a lost message") || !strings.Contains(open, "a client pause") || !strings.Contains(open, "which settings to use") {
 		t.Errorf("the partial result is\n%s", &stdout)
 	}

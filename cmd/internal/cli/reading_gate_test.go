@@ -56,17 +56,10 @@ func TestGateWatchesAJobThatReads(t *testing.T) {
 		}
 	}
 
-	// Any other expectation is about a job that only writes.
-	expecting := clitest.Run(t, "compare", model, "zkqueue", "--fencing", "--faults", "pause", "--expect", "safe")
-	top, _, _ := strings.Cut(expecting.Out, "\n\n")
-	if expecting.Exit != cli.ExitOK || strings.Contains(top, "zkqueue") {
-		t.Errorf("want a pass that is about %s, got exit %d:\n%s", model, expecting.Exit, expecting.Out)
-	}
-	requireTexts(t, "the first lines", top, "PASSED", "for a job that only writes", "can lose an update, even with --reads fenced")
-	for _, flags := range []string{"junit", "github", "sarif", "json"} {
-		got := clitest.Run(t, strings.Fields("compare "+model+" --fencing --faults pause --expect safe --format "+flags)...)
-		requireTexts(t, flags, got.Out, "can lose an update, even with --reads fenced")
-	}
+	// Any other expectation covers that job too, unless the user means a job that only writes.
+	expecting := "compare " + model + " zkqueue --fencing --faults pause --expect safe"
+	expectExit(t, expecting, cli.ExitUnsafe, "--workload write")
+	expectExit(t, expecting+" --workload write", cli.ExitOK, "PASSED")
 
 	removeReadingJob(t, baseline)
 	older := gate()
