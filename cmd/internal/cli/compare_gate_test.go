@@ -181,7 +181,7 @@ func requireOneHarm(t *testing.T, table []string) {
 	}
 
 	// The table of limits has the harm's words in place of the property's name.
-	if hasLimits := slices.ContainsFunc(table, regexp.MustCompile(`^--(pause|delay|clock-jump)=`).MatchString); hasLimits {
+	if hasLimits(table) {
 		for _, format := range []string{"text", "md", "html"} {
 			shown := oneLine(in(format))
 			for _, harm := range want {
@@ -254,4 +254,9 @@ func TestCopiesGateAsTheirOriginals(t *testing.T) {
 			}
 		})
 	}
+}
+
+// hasLimits reports whether the flags give a fault a size, so that named locks get the table of limits.
+func hasLimits(flags []string) bool {
+	return slices.ContainsFunc(flags, regexp.MustCompile(`^--(pause|delay|clock-jump)\b`).MatchString)
 }

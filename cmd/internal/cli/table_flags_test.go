@@ -114,9 +114,10 @@ func drawTableFlags(seed uint64) (columns, flags []string) {
 func TestCheckAgreesWithACellGivenOnlyTheFlagsShown(t *testing.T) {
 	type request struct{ columns, flags []string }
 	requests := []request{{[]string{"mine.murphi"}, strings.Fields("--fencing --faults pause --baseline baseline.json --update-baseline")}}
-	for seed := range effort.Size(0, 1, 2, 60) {
-		columns, flags := drawTableFlags(uint64(seed))
-		requests = append(requests, request{columns, flags})
+	for seed := uint64(0); len(requests) <= effort.Size(0, 1, 2, 60); seed++ {
+		if columns, flags := drawTableFlags(seed); !hasLimits(flags) { // that table has a test of its own
+			requests = append(requests, request{columns, flags})
+		}
 	}
 
 	for i, r := range requests {

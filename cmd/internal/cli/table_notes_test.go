@@ -230,17 +230,18 @@ func TestCheckSaysWhatAFaultNeeds(t *testing.T) {
 
 func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	const refusal = "These results do not compare the locks"
-	for args, want := range map[string]bool{
-		"ttl redlock --ttl 30s --pause 20s":                true,
-		"ttl redlock --ttl 30s --pause 20s --job-time 15s": false,
-		"ttl redlock --ttl 30s --pause 40s":                false, // both are UNSAFE
-		"ttl zkqueue --ttl 30s --pause 25s":                true,  // ttl has a job of 0s
-		"ttl zkqueue --ttl 30s --pause 25s --job-time 5s":  false,
+	const refusal, defaultJobs = "These results do not compare the locks", "each lock's default job"
+	for args, want := range map[string]string{
+		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s":                refusal,
+		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s --job-time 15s": "",
+		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 40s":                "",          // both are UNSAFE
+		"ttl zkqueue --ttl 30s --pause 25s":                                                      defaultJobs, // ttl has a job of 0s
+		"ttl zkqueue --ttl 30s --pause 25s --job-time 5s":                                        "",
 	} {
-		headline, _, _ := strings.Cut(clitest.Run(t, strings.Fields("compare --expect any "+args)...).Out, "\n\n")
-		refuses := strings.HasPrefix(headline, refusal) && strings.Contains(headline, "--job-time")
-		if refuses != want || refuses && strings.Contains(headline, "In these checks") {
+		first, _, _ := strings.Cut(clitest.Run(t, strings.Fields("compare --expect any "+args)...).Out, "\n\n")
+		headline := oneLine(first)
+		asksForTheJob := strings.Contains(headline, "--job-time")
+		if asksForTheJob != (want != "") || !strings.Contains(headline, want) || want == refusal && strings.Contains(headline, "In these checks") {
 			t.Errorf("%s: %s", args, headline)
 		}
 	}

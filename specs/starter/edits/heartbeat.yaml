@@ -16,6 +16,7 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
+    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = checked | "]
     - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-

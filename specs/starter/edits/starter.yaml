@@ -5,6 +5,7 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
+    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = checked | "]
     - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
@@ -114,6 +115,7 @@
   why: The second write has the same token, which storage accepts until it has seen a higher one.
   replace:
     - ["writing, done", "writing, between, done"]
+    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = between | "]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
@@ -132,6 +134,7 @@
   replace:
     - ["t >= newest", "t > newest"]
     - ["writing, done", "writing, between, done"]
+    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = between | "]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
