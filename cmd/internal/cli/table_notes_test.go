@@ -234,7 +234,7 @@ func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {
 	for args, want := range map[string]string{
 		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s":                refusal,
 		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s --job-time 15s": "",
-		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 40s":                "",          // both are UNSAFE
+		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 40s":                defaultJobs, // both are UNSAFE
 		"ttl zkqueue --ttl 30s --pause 25s":                                                      defaultJobs, // ttl has a job of 0s
 		"ttl zkqueue --ttl 30s --pause 25s --job-time 5s":                                        "",
 	} {

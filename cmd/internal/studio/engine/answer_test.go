@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
-	for pause, want := range map[string]string{"5s": "outside this check, a Redis failover can overwrite data (and ", "15s": "All it takes is a client pause."} {
+	for pause, want := range map[string]string{"5s": "outside this check, a second pause can overwrite data (and ", "15s": "All it takes is a client pause."} {
 		e, req := &Engine{}, &CheckRequest{Setup: ttl("10s", pause, "none"), Timing: "bounded", Explain: true}
 		c, err := e.check(t.Context(), req, func(any) {})
 		if err != nil {
