@@ -129,6 +129,17 @@ func TestRunReplaysOnlyWithItsPropertyAndDurations(t *testing.T) {
 	}
 }
 
+// Without its durations the lease can expire during the work, which takes at most 6s.
+func TestUntimedRunIsPossibleOnlyWithDurationsThatAllowIt(t *testing.T) {
+	for ttl, want := range map[string]bool{"1s": true, "1h": false} {
+		p := leasePlan("faults=none ttl=" + ttl)
+		res := plantest.Must(p.Run(t.Context(), plan.Settings{}))
+		if got := p.IsPossibleInTime(res.Properties[0].Trace); got != want {
+			t.Errorf("with a lease of %s: got %t", ttl, got)
+		}
+	}
+}
+
 func TestOtherDurationsReachTheCommand(t *testing.T) {
 	p := leasePlan("timed faults=none")
 	longer := plantest.Must(p.WithDurations(map[string]*big.Rat{"ttl": big.NewRat(int64(20*time.Second), 1)}))
