@@ -160,7 +160,9 @@ func extend(ctx context.Context, p *plan.Plan, r *report.Report, add func(contex
 // user did not give it. The headline of a SAFE states it.
 func AddShutdownLimit(ctx context.Context, p *plan.Plan, r *report.Report) error {
 	const flag = "shutdown"
-	if p.FlagOf("work") != flag || p.Given(flag) || r.Result.PlainTypes != nil || plan.AnswersAnyClients(r.Result) {
+	assumesShutdown := p.FlagOf("work") == flag && !p.Given(flag)
+	allowsLimits := r.Result.PlainTypes == nil && !plan.AnswersAnyClients(r.Result)
+	if !assumesShutdown || !allowsLimits {
 		return nil
 	}
 	return extend(ctx, p, r, limits.AddWorkLimit)

@@ -247,7 +247,8 @@ func (g *pinGroup) differences(ctx context.Context, found []report.Occurrence) (
 	for _, pin := range g.gate.Pins { // in the suite's order
 		id := idOfPin(pin)
 		isCured := strings.HasSuffix(pin.Key, report.DoubtPlace) // the gate is only surer without it
-		if pin.Protocol == g.protocol && unmatched[id] != "" && !isCured && !isObsolete(pin) {
+		isGone := pin.Protocol == g.protocol && unmatched[id] != ""
+		if isGone && !isCured && !isObsolete(pin) {
 			add(id, pin.At, report.PinGone)
 		}
 	}

@@ -102,7 +102,8 @@ func (g *pinGroup) repin(ctx context.Context, review *pinReview) (pins []suite.P
 		id := g.idOf(place)
 		inDoubt := !place.Read && slices.ContainsFunc(doubts, func(d report.Doubt) bool { return d.IsAbout(place) })
 		awaitsAnswer := inDoubt && review.choice != suite.Ignored
-		if isNew(place, stored[id]) && (awaitsAnswer || place.IsDoubt && !inDoubt) {
+		isSettledDoubt := place.IsDoubt && !inDoubt
+		if isNew(place, stored[id]) && (awaitsAnswer || isSettledDoubt) {
 			differences = withoutPlace(differences, id)
 			continue
 		}

@@ -89,7 +89,11 @@ func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, note
 		return nil, err
 	}
 
-	t.Failure, t.Gate, t.Failed = "", nil, false // the suite has judged the locks
+	// The suite has judged the locks.
+	t.Failure = ""
+	t.Gate = nil
+	t.Failed = false
+
 	t.Choice.Suite = b.Comparison
 	t.Choice.SuiteIsGate = req.hasExpectation() || b.Comparison.Baseline != ""
 	t.addSuiteNotes(notes)
@@ -170,7 +174,8 @@ func violatesSafety(r *report.Report) bool {
 
 // showsSafety reports whether the check of a report, which may be nil, is SAFE apart from its requirements.
 func showsSafety(r *report.Report) bool {
-	if r == nil || violatesSafety(r) || r.Result.Limit != nil || r.Result.Gaps != nil {
+	isDecided := r != nil && r.Result.Limit == nil && r.Result.Gaps == nil
+	if !isDecided || violatesSafety(r) {
 		return false
 	}
 	keepsData := func(q checker.PropertyResult) bool { return words.LosesData(q.Name) && q.Decision == checker.Holds }

@@ -25,7 +25,8 @@ func (t *Table) readingWork(r *row, params map[string]string, sets []faultSet) *
 	target := r.column
 	isUsersMurphi := !r.GoModel && target.Entry == nil
 	canVaryJob := r.ReadingFlags != "" && params["workload"] == ""
-	if !t.req.Baseline || !isUsersMurphi || !canVaryJob || len(sets) == 0 {
+	storesCells := t.req.Baseline && len(sets) > 0
+	if !storesCells || !isUsersMurphi || !canVaryJob {
 		return nil
 	}
 
@@ -81,7 +82,9 @@ func (t *Table) setReadingFaults(r *row, c *cell, faults string) {
 	under := t.cell(r.column, nil, faults).request.Request
 	req := &c.request.Request
 	req.Faults = under.Faults
-	req.Pause, req.Delay, req.ClockJump = under.Pause, under.Delay, under.ClockJump
+	req.Pause = under.Pause
+	req.Delay = under.Delay
+	req.ClockJump = under.ClockJump
 	c.Under = faults
 	c.Flags.Added[0] = "--faults " + faults
 }

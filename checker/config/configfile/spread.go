@@ -9,7 +9,8 @@ func (c *source) markSpreads() {
 	for open := range c.tokens {
 		// Python rejects a keyword that a spread repeats, but Ruby takes the later one.
 		mergesArguments := c.at(open).is("(") && (c.language == ruby || c.join(open-3, open) == "Object.assign")
-		if mergesArguments || c.at(open).is("{") || c.at(open).is("[") && c.language == php {
+		opensMapping := c.at(open).is("{") || c.at(open).is("[") && c.language == php
+		if mergesArguments || opensMapping {
 			c.markSpreadsIn(open)
 		}
 	}

@@ -107,7 +107,8 @@ func (r *reader) fromPatches(kustomizations []*file) (all []candidate) {
 			isPatch[c.Part] = len(isPatch) >= maxValues || r.isPatch(c.located, kustomizations) // so many are not examined
 		}
 		isInside := c.in.isKustomization() && isEmbedded(c.Setting)
-		if (isPatch[c.Part] || isInside) && r.selection.keeps(c) && !r.isGiven(*c.option) {
+		isFromPatch := isPatch[c.Part] || isInside
+		if isFromPatch && r.selection.keeps(c) && !r.isGiven(*c.option) {
 			all = append(all, c)
 		}
 	}
@@ -150,7 +151,8 @@ func (v *view) doubtPatchedValues() {
 	}
 	doubted := map[*file]bool{}
 	for _, c := range v.fromPatches(kustomizations) {
-		if doubted[c.in] || len(flagsOf(*c.option)) == 0 && !c.option.Loop && !c.isRequired() {
+		affectsCheck := len(flagsOf(*c.option)) > 0 || c.option.Loop || c.isRequired()
+		if doubted[c.in] || !affectsCheck {
 			continue
 		}
 		doubted[c.in] = true

@@ -51,7 +51,9 @@ func Offer(ctx context.Context, check *plan.Plan, figures *report.Availability) 
 func withoutLease(check *plan.Plan, figures *report.Availability) *report.Offer {
 	lease, _ := check.LeaseAndJobTime()
 	hasLease := lease != "none" && lease != "?"
-	if check.Request.MaxFailover == "" || figures == nil || figures.Gap == "" || hasLease && figures.Longest != "" {
+	hasTakeoverGap := check.Request.MaxFailover != "" && figures != nil && figures.Gap != ""
+	leaseBoundsTakeover := hasTakeoverGap && hasLease && figures.Longest != ""
+	if !hasTakeoverGap || leaseBoundsTakeover {
 		if hasLease {
 			return nil
 		}

@@ -72,7 +72,8 @@ func find(ctx context.Context, check *plan.Plan, survey *limits.Survey, present 
 		r.Undecided = true
 		return r, present.Limit, nil
 	}
-	if r.Obstacle = uncoveredOption(check); r.Obstacle != "" {
+	r.Obstacle = uncoveredOption(check)
+	if r.Obstacle != "" {
 		return r, nil, nil
 	}
 

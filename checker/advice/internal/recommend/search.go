@@ -16,7 +16,9 @@ import (
 func choose(e *evaluator) (c choice, found, fast bool) {
 	c, found, fast = meetRequirements(e)
 	hasHeadroom := e.headroom.Cmp(big.NewRat(1, 1)) > 0
-	if found && fast && hasHeadroom && c != e.present && e.failover > 0 && !e.undecided {
+	hasNewSettings := found && c != e.present && !e.undecided
+	meetsFailover := fast && e.failover > 0
+	if hasNewSettings && meetsFailover && hasHeadroom {
 		c = withRoomForTakeover(e, c)
 	}
 	return c, found, fast
