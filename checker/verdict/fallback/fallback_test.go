@@ -72,6 +72,12 @@ func TestFaultThatIsClearIsNotTriedOnceMore(t *testing.T) {
 	plantest.Equal(t, "the clear sets", fmt.Sprint(found.Clear), "[delay]")
 }
 
+func TestOnlyTheFirstRunOfAPropertyIsKept(t *testing.T) {
+	q := fallback.Query{Wanted: []string{"second"}, Sets: []string{"pause", "pause,delay"}}
+	found := plantest.Must(fallback.Search(t.Context(), planOf("faults=all"), q))
+	plantest.Equal(t, "the outcome", summary(found), `first by pause; decided by ""; clear: [pause pause,delay]`)
+}
+
 func TestRunMustReplayInTheWholeCheck(t *testing.T) {
 	found := plantest.Must(fallback.Search(t.Context(), planOf("faults=crash,delay"), fallback.Query{Sets: []string{"pause"}}))
 	if found.Violations != nil || found.Deciding.Result != nil {
