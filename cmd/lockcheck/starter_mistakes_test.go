@@ -25,7 +25,7 @@ const (
 
 	starterRelease = "if holds(c) then undefine holder; end;\n    reset(c);"
 	starterAssert  = ` assert "release-frees" !holds(c);`
-	starterExpiry  = "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))"
+	starterExpiry  = "holds(c) & (paused[c] | awaits_delayed(c) | !needs_lock(c) & !in_flight(c))"
 )
 
 var starterEdits = []starterEdit{
@@ -90,7 +90,6 @@ var starterEdits = []starterEdit{
 	{"storage rejects an equal token, and each holder uses it once", []string{"t >= newest", "(t > newest | READS = fenced & t = newest)"}, ""},
 	{"a phase is added", []string{
 		"working, ready", "working, reading, ready",
-		"(phase[c] = working | ", "(phase[c] = working | phase[c] = reading | ",
 		"phase[c] := ready; end;", "phase[c] := reading; end;\nrule \"Think\" phase[c] = reading & !paused[c] ==> begin phase[c] := ready; end;",
 	}, ""},
 	{"the lease is left to expire", []string{starterRelease + starterAssert, `reset(c); assert "release-frees" true;`}, ""},

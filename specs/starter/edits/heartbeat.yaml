@@ -16,7 +16,6 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
-    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = checked | "]
     - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
@@ -113,7 +112,7 @@
 - name: set no expiry time
   why: Only a release frees the row, so a crashed holder keeps it for ever.
   replace:
-    - ["holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", "false"]
+    - ["holds(c) & (TIMED | paused[c] | (needs_lock(c) ? !renews(c) : !in_flight(c)))", "false"]
   checks:
     - {flags: --faults none}
     - {flags: --faults crash, violates: recoverable}
@@ -176,7 +175,7 @@
 - name: add a partition to renews
   why: It can begin 10 s after a heartbeat and last 9 s, and the next attempt can come 10 s later, which is 1 s too late.
   replace:
-    - ["begin return believes(c); end;", "begin return believes(c) & !isolated[c]; end;"]
+    - ["begin return needs_lock(c); end;", "begin return needs_lock(c) & !isolated[c]; end;"]
     - ["  phase: array", "  isolated: array [client] of boolean;\n  phase: array"]
     - ["note_start();", "note_start(); clear isolated;"]
     - - "  rule \"Crash\""

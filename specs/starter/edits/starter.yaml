@@ -5,7 +5,6 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
-    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = checked | "]
     - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
@@ -115,7 +114,6 @@
   why: The second write has the same token, which storage accepts until it has seen a higher one.
   replace:
     - ["writing, done", "writing, between, done"]
-    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = between | "]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
@@ -134,7 +132,6 @@
   replace:
     - ["t >= newest", "t > newest"]
     - ["writing, done", "writing, between, done"]
-    - ["(phase[c] = working | ", "(phase[c] = working | phase[c] = between | "]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
