@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"lockcheck/checker/internal/plantest"
@@ -39,5 +40,19 @@ func BenchmarkPlan(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+func TestFirstOfTwoInvalidSettingsIsBlamed(t *testing.T) {
+	req := request.Request{Params: map[string]string{"clients": "2", "release": "soon", "workload": "idle"}}
+	_, err := plantest.Library("ttl").Plan(req)
+	if e, ok := errors.AsType[*request.RequestError](err); !ok || e.Flag == "clients" || !strings.Contains(e.Error(), "--"+e.Flag) {
+		t.Errorf("got %#v", err)
+	}
+}
+
+func TestPropertyOfThreeClientsMayBeProved(t *testing.T) {
+	for _, words := range []string{"prove", "clients=any"} {
+		plantest.Equal(t, words, libraryPlan("zkqueue", words+" property=no-herd").Properties, "[no-herd]")
 	}
 }

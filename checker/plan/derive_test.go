@@ -1,14 +1,20 @@
 package plan_test
 
 import (
+	"errors"
+	"fmt"
 	"reflect"
+	"sync"
 	"testing"
 
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
+	"lockcheck/model/murphi/syntax"
 )
 
 func TestSwitchFaultsEqualsPlan(t *testing.T) {
@@ -65,5 +71,98 @@ func TestRetimeEqualsPlan(t *testing.T) {
 		if _, err := base.Retime(invalid); err == nil {
 			t.Errorf("%v is accepted", invalid)
 		}
+	}
+}
+
+func TestChangeSelectsPropertiesOrACover(t *testing.T) {
+	p := plantest.Plan(plantest.Text(tinyLock+`cover "calm" !stale;`), "property=grant-exclusion")
+	for want, change := range map[string]plan.Change{
+		"[grant-exclusion]": {Faults: "none"},
+		"[no-stale-write]":  {Properties: []string{plantest.LostData}},
+		"[calm]":            {Cover: "calm"},
+	} {
+		plantest.Equal(t, "the properties", plantest.Must(p.With(change)).Properties, want)
+	}
+}
+
+func TestOnlyAForcedChangeMayContradictTheCatalogue(t *testing.T) {
+	for _, force := range []bool{false, true} {
+		_, err := libraryPlan("ttl-fencing", "").With(plan.Change{Params: map[string]string{"guard": "none"}, Force: force})
+		if (err == nil) != force {
+			t.Errorf("forced %t: got %v", force, err)
+		}
+	}
+}
+
+func TestOnlyOtherOptionsMustMeetTheRequirements(t *testing.T) {
+	p := libraryPlan("redisson", "max-failover=1m")
+	other := plantest.Must(p.With(plan.Change{Options: map[string]string{"lockWatchdogTimeout": "9000"}}))
+	plantest.Equal(t, "other options", other.Request.MaxFailover+" "+other.Request.Params["ttl"], "1m 9s")
+	plantest.Equal(t, "other faults", plantest.Must(p.With(plan.Change{Faults: "crash"})).Request.MaxFailover, "")
+	if !p.Decides(subject.FailsOver) {
+		t.Error("the plan does not decide its requirement")
+	}
+}
+
+func TestSearchForHarmsOnlyDropsTheDurations(t *testing.T) {
+	for _, c := range []struct {
+		plan      *plan.Plan
+		onlyHarms bool
+		want      string // whether it gives durations, and whether it skips the defaults
+	}{
+		{leasePlan("ttl=20s"), false, "true false"},
+		{leasePlan("ttl=20s"), true, "false true"},
+		{leasePlan(""), false, "false false"},
+		{libraryPlan("ttl", "ttl=20s"), true, "false false"},
+	} {
+		derived := plantest.Must(c.plan.With(plan.Change{OnlyHarms: c.onlyHarms}))
+		plantest.Equal(t, fmt.Sprint(c.plan.Command(), c.onlyHarms), fmt.Sprint(derived.GivesDurations(), derived.SkipsDefaults()), c.want)
+	}
+}
+
+func TestDerivedCheckHidesALimitOfTheFrontEnd(t *testing.T) {
+	p := leasePlan("")
+	p.Request.MaxStates = 99
+	derived := plantest.Must(p.With(plan.Change{Faults: "crash"}))
+	plantest.Equal(t, "the check", fmt.Sprint(derived.Request.MaxStates, " ", derived.Command()), "99 m.murphi --faults crash")
+	plantest.Equal(t, "in time", plantest.Must(p.InTime(false)).Command(), "m.murphi --timing bounded")
+}
+
+func TestDerivedCheckSharesACacheUnlessItHasTimedRules(t *testing.T) {
+	p := plantest.Plan(plantest.Heartbeat(), "")
+	p.Cache = new(sync.Map)
+	for _, timedRules := range []bool{false, true} {
+		if shares := plantest.Must(p.With(plan.Change{TimedRules: timedRules})).Cache == p.Cache; shares == timedRules {
+			t.Errorf("timed rules %t: shares is %t", timedRules, shares)
+		}
+	}
+}
+
+func TestWhichDerivedChecksExpectFurtherFaults(t *testing.T) {
+	check := plantest.PlanWith(tinyLock)
+	cell := planFor(plantest.Text(tinyLock), request.Request{Limits: request.Limits{Headline: true}})
+	leak := map[string]string{"leak": "true"}
+	for name, c := range map[string]struct {
+		plan   *plan.Plan
+		change plan.Change
+		want   bool
+	}{
+		"other faults":          {check, plan.Change{Faults: "crash"}, true},
+		"a counted fault":       {check, plan.Change{Faults: "crash=1"}, false},
+		"a probe of that":       {check, plan.Change{Faults: "crash=1", Probe: true}, true},
+		"a parameter":           {check, plan.Change{Params: leak}, false},
+		"a parameter of a cell": {cell, plan.Change{Params: leak}, true},
+		"a cell itself":         {cell, plan.Change{Safety: true}, false},
+	} {
+		if got := plantest.Must(c.plan.With(c.change)).Varies(); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestExtensionThatFailsRefusesTheChange(t *testing.T) {
+	planted := errors.New("planted")
+	if _, err := leasePlan("").With(plan.Change{Extend: func(*syntax.Model) error { return planted }}); !errors.Is(err, planted) {
+		t.Errorf("got %v", err)
 	}
 }

@@ -40,3 +40,8 @@ func (p *Plan) Lineages() (all [][]*Plan) {
 	}
 	return all
 }
+
+func (p *Plan) OptionsFor(s Settings) engine.Options { return p.search(s).options() }
+func (p *Plan) SuitsSharedProgram(s Settings) bool   { return p.search(s).suitsSharedProgram() }
+func (p *Plan) MayForgetStalls(s Settings) bool      { return p.search(s).mayForgetStalls() }
+func (p *Plan) Varies() bool                         { return p.varies }

@@ -122,3 +122,21 @@ func TestNewJudge(t *testing.T) {
 		}
 	}
 }
+
+func TestPauseIsTheLikeliestFault(t *testing.T) {
+	for faults, want := range map[string]string{"crash,failover,pause": "pause", "pause,crash": "pause", "crash": "crash"} {
+		plantest.Equal(t, faults, leasePlan("faults=" + faults).FaultsByLikelihood()[0].Kind, want)
+	}
+}
+
+func TestCoverOfAnUnusedProcedureIsDropped(t *testing.T) {
+	p := plantest.PlanWith(tinyLock + `procedure note_read(); begin end;
+cover "a read"  --! when-called note_read
+  stale;
+cover "calm" !stale;`)
+	res := &checker.Result{Covers: []checker.CoverResult{{Name: "a read"}, {Name: "calm"}}}
+	p.DropUncalledCovers(res)
+	if len(res.Covers) != 1 || res.Covers[0].Name != "calm" {
+		t.Errorf("got %+v", res.Covers)
+	}
+}

@@ -143,3 +143,22 @@ invariant "inside" x + y <= 894;`
 		}
 	}
 }
+
+func TestWhichChangesShareAModel(t *testing.T) {
+	p := plantest.Plan(plantest.Model("lease", "invariant", `cover "jumped" jumped; invariant`), "faults=none")
+	for _, c := range []struct {
+		first, second plan.Change
+		want          bool
+	}{
+		{plan.Change{Faults: "pause"}, plan.Change{Faults: "crash"}, true},
+		{plan.Change{Faults: "pause=1"}, plan.Change{Faults: "crash=1"}, false},
+		{plan.Change{Faults: "delay=1", Probe: true}, plan.Change{Faults: "partition=1", Probe: true}, true},
+		{plan.Change{Durations: map[string]string{"ttl": "20s"}}, plan.Change{Durations: map[string]string{"ttl": "30s"}}, true},
+		{plan.Change{Cover: "jumped"}, plan.Change{Faults: "crash"}, false},
+	} {
+		first, second := plantest.Must(p.With(c.first)), plantest.Must(p.With(c.second))
+		if got := first.SharesFamily(second); got != c.want {
+			t.Errorf("%s and %s: got %t", first.Command(), second.Command(), got)
+		}
+	}
+}

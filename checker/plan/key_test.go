@@ -67,3 +67,10 @@ func TestKeyHoldsWhatAVerdictTakesOnTrust(t *testing.T) {
 		t.Error("stated clients have the key of the default ones")
 	}
 }
+
+// The plan's own search ignores them, but the further ones do not.
+func TestKeyHoldsTheDurationsOfAnUntimedCheck(t *testing.T) {
+	if leasePlan("ttl=20s").Key() == leasePlan("ttl=30s").Key() {
+		t.Error("two leases have one key")
+	}
+}

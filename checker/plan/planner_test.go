@@ -63,3 +63,20 @@ func TestPlannerChecksSymmetryAgain(t *testing.T) {
 		t.Errorf("got %v, want %v", reusedErr, freshErr)
 	}
 }
+
+func TestPlannerReusesTheProgramOfTheSameTargetWithinItsCapacity(t *testing.T) {
+	lock, other := plantest.Text(tinyLock), plantest.Text(tinyLock, "stale := LEAK", "stale := true")
+	planner := plan.Planner{Capacity: 1}
+	compile := func(target *plan.Target) *plan.Plan {
+		p := plantest.Must(planner.Plan(target, request.Request{}))
+		if err := p.Compile(); err != nil {
+			t.Fatal(err)
+		}
+		planner.Release(p)
+		return p
+	}
+
+	first := compile(lock)
+	got := []bool{compile(lock).SharesProgram(first), compile(other).SharesProgram(first), compile(lock).SharesProgram(first)}
+	plantest.Equal(t, "again, for another lock, and after that", got, "[true false false]")
+}

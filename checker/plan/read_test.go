@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/describe"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -132,5 +133,32 @@ func TestSplitConfig(t *testing.T) {
 		if f := plan.SplitConfig(request.ConfigFile{Name: text}); [2]string{f.Name, f.Selector} != want || f.String() != text {
 			t.Errorf("%s: got %q and %q, want %q", text, f.Name, f.Selector, want)
 		}
+	}
+}
+
+func TestLengthOfAFaultTakesTheSyntaxOfAConfigFile(t *testing.T) {
+	for given, want := range map[string]string{"PT45S": "45s", "soon": "soon"} {
+		plantest.Equal(t, given, plantest.Must(plantest.Library("ttl").Read(request.Request{Pause: given})).Pause, want)
+	}
+}
+
+func TestOnlyASecondValueLeavesDoubts(t *testing.T) {
+	for text, want := range map[string]bool{
+		`lock = r.lock("a", timeout=5)`:                                         false,
+		"lock = r.lock(\"a\", timeout=5)\nother = r.lock(\"b\", timeout=lease)": true,
+	} {
+		file := request.ConfigFile{Name: "job.py", Text: []byte("import redis\n" + text)}
+		req := plantest.Must(plantest.Library("redis-py").Read(request.Request{ConfigFiles: []request.ConfigFile{file}}))
+		if got := plan.DoubtsOf(&req) != nil; got != want {
+			t.Errorf("%s: got %t", text, got)
+		}
+	}
+}
+
+func TestErrorInALaterFileBlamesThatFile(t *testing.T) {
+	files := []request.ConfigFile{{Name: "a.yml", Text: []byte("lockWatchdogTimeout: 9000")}, {Name: "b.yml", Text: []byte("lockWatchdogTimeout: soon")}}
+	_, err := plantest.Library("redisson").Read(request.Request{ConfigFiles: files})
+	if e, ok := errors.AsType[*request.RequestError](err); !ok || e.Value != "b.yml" {
+		t.Errorf("got %#v", err)
 	}
 }

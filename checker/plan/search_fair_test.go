@@ -116,3 +116,60 @@ func TestFairAgreesWithNaiveSearch(t *testing.T) {
 		t.Errorf("the models are one-sided: %v", verdicts)
 	}
 }
+
+func TestLeadsToIsUndecidedAfterAPartialSearch(t *testing.T) {
+	const exit = "inside[c] := false;"
+	for name, c := range map[string]struct {
+		edit   []string
+		limits request.Limits
+		want   checker.Decision
+	}{
+		"a whole search":       {nil, request.Limits{}, checker.Violated},
+		"a violated invariant": {[]string{`"one-holder" forall`, `"one-holder" false & forall`}, request.Limits{}, checker.Violated},
+		"an unreached cover":   {[]string{"invariant", "cover false; invariant"}, request.Limits{Strict: true}, checker.Violated},
+		"a failed assertion":   {[]string{exit, "assert false;"}, request.Limits{}, checker.Undecided},
+		"a run-time error":     {[]string{exit, `error "planted";`}, request.Limits{}, checker.Undecided},
+		"a limit":              {nil, request.Limits{MaxDepth: new(0)}, checker.Undecided},
+	} {
+		res := plantest.Must(plantest.Plan(plantest.Text(mutex, c.edit...), "fair").Run(t.Context(), limited(c.limits)))
+		i := slices.IndexFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Kind == checker.KindLeadsTo })
+		plantest.Equal(t, name, res.Properties[i].Decision, fmt.Sprint(c.want))
+	}
+}
+
+func TestLoopIsConfirmedOnlyForItsProperty(t *testing.T) {
+	p := plantest.Plan(plantest.Text(mutex), "fair")
+	res := plantest.Must(p.Run(t.Context(), plan.Settings{}))
+	name := p.LeadsTo()[0].Name
+	i := slices.IndexFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Name == name })
+	loop := res.Properties[i].Trace
+
+	if _, err := p.Restore(res); err != nil || !p.Decides(name) {
+		t.Errorf("the result is not restored: %v", err)
+	}
+	for property, trace := range map[string]*checker.Trace{"one-holder": loop, name: nil} {
+		if _, err := p.ConfirmLoop(property, trace); err == nil {
+			t.Errorf("%s is confirmed", property)
+		}
+	}
+	loop.Instances = loop.Instances[:1]
+	if _, err := p.Restore(res); err == nil {
+		t.Error("a run that does not return to its loop is restored")
+	}
+}
+
+func TestRequestsForFairness(t *testing.T) {
+	for words, want := range map[string]string{
+		"property=all":                "",
+		"property=starvation-freedom": "",
+		"property=one-holder":         "selects no leads-to property",
+		"rounds=2":                    "use --rounds 0",
+	} {
+		flag, value, _ := strings.Cut(words, "=")
+		target := plantest.Text(mutex, `SPARE: 1;  --! param spare 1..2`, `ROUNDS: 0;  --! param rounds 0..2`)
+		_, err := target.Plan(verify.NewRequest(verify.Fair(), plantest.Flags("--"+flag+" "+value)))
+		if (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v", words, err)
+		}
+	}
+}

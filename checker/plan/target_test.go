@@ -91,3 +91,14 @@ func TestCopiedSpec(t *testing.T) {
 		t.Errorf("the copy gives %+v, the library %+v", got.Result, want.Result)
 	}
 }
+
+func TestOnlyAUsersFilesHavePaths(t *testing.T) {
+	plantest.Equal(t, "a model with an include", plantest.Heartbeat().Paths(), "[m.murphi]")
+	plantest.Equal(t, "a lock of the library", plantest.Library("ttl").Paths(), "[]")
+}
+
+func TestExemptFaults(t *testing.T) {
+	if queue := plantest.Library("zkqueue"); !queue.Exempts("clock-jump") || queue.Exempts("pause") {
+		t.Error("a pause affects a queue, and a clock jump does not")
+	}
+}

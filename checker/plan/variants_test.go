@@ -153,6 +153,7 @@ func TestOtherDurationsReachTheCommand(t *testing.T) {
 func TestLeaseAndJobOfATable(t *testing.T) {
 	for p, want := range map[*plan.Plan]string{
 		libraryPlan("ttl", "pause=1s ttl=9s job-time=2s"):                          "9s 2s",
+		leasePlan("pause=1s"):                                                      "10s 6s",
 		libraryPlan("redisson", "pause=1s"):                                        "30s any",
 		libraryPlan("terraform", "faults=none"):                                    "none any",
 		plantest.PlanWith(plantest.Header + plantest.Counter + "invariant x < 3;"): "? any",
@@ -175,6 +176,10 @@ func TestFlagsThatAUserMayHaveMisread(t *testing.T) {
 		{"redisson", "ttl=9s", 0, "--ttl keeps the watchdog. If you pass a leaseTime, give --lease-time."},
 		{"redisson", "ttl=9s renew=2s", 0, ""},
 		{"redisson", "faults=none", 0, ""},
+		{"redisson", "ttl=9s renewal=checked", 0, ""},
+		{"redisson", "lockWatchdogTimeout=9000", 0, ""},
+		{"redis-py", "max-failover=1m", time.Second, "--timeout 1s limits the search. The lease checked is 30s; set yours with --lock-timeout."},
+		{"redis-py", "job-time=1s", time.Second, "--timeout 1s limits the search. The lease checked is 30s; set yours with --lock-timeout."},
 	} {
 		plantest.Equal(t, c.lock+" "+c.words, libraryPlan(c.lock, c.words).Ambiguity(c.timeout), c.want)
 	}

@@ -29,3 +29,9 @@ func GapsWithoutValues(doubts *plan.Doubts, req request.Request) []checker.Gap {
 	req, open := (&configDoubts{doubts}).withoutValues(req)
 	return withGaps(req, open...).Gaps
 }
+
+// The conditions of the searches behind the defaults.
+var (
+	HidesFencedReads = hidesFencedReads
+	HidesStuckLock   = hidesStuckLock
+)

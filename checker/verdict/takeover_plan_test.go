@@ -3,6 +3,7 @@ package verdict_test
 import (
 	"os"
 	"regexp"
+	"slices"
 	"testing"
 
 	"lockcheck/checker"
@@ -20,13 +21,16 @@ func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {
 		if isOther := verdict.TakeoverPlanOf(p, r) != nil; r.Result.Verdict != want || isOther != (want == checker.Unsafe) {
 			t.Errorf("--max-failover %s: %s, on another model: %t", limit, plantest.Outcome(r.Result), isOther)
 		}
+		if want == checker.Unsafe && !slices.Contains(verdict.PlanOf(p, r).Properties, subject.FailsOver) {
+			t.Errorf("--max-failover %s: the plan of the report lacks its property", limit)
+		}
 	}
 }
 
 func TestAnotherViolationBesideATakeoverIsShownOnTheModelItself(t *testing.T) {
 	p := plantest.Plan(plantest.Heartbeat(), "max-failover=1h pause=1m clients=2")
 	r := plantest.Must(verdict.Check(t.Context(), p))
-	if r.Violation() == nil || verdict.TakeoverPlanOf(p, r) != nil {
+	if r.Violation() == nil || verdict.TakeoverPlanOf(p, r) != nil || !verdict.HasModelOf(p, r) {
 		t.Errorf("got %s", plantest.Outcome(r.Result))
 	}
 }

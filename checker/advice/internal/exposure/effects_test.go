@@ -77,6 +77,7 @@ func TestJobThatReadsBesideASafe(t *testing.T) {
 		{"ttl-fencing", "pause=5s", "breaks by pause --workload rmw --pause 5m unless --reads fenced"},
 		{"ttl-fencing", "faults=pause workload=rmw reads=fenced", "harmless --workload rmw"},
 		{"ttl", "faults=none workload=rmw", "harmless --workload rmw"},
+		{"ttl", "faults=none workload=rmw property=grant-exclusion", "no question"},
 		{"mongodb", "faults=none", "not-modelled"},
 		{"cron-lock", "faults=none", "no question"},
 	} {
@@ -92,11 +93,8 @@ func TestOtherFaultsOfAUsersModelWithDurations(t *testing.T) {
 		"guard=fencing faults=pause":        "crash: harmless",
 		"guard=fencing faults=pause ttl=1m": "crash: harmless",
 	} {
-		var got []string
-		for _, effect := range plantest.Must(exposure.OfSafe(t.Context(), plantest.Plan(plantest.Heartbeat(), words))).Faults {
-			got = append(got, effect.Kind+": "+describe(effect))
-		}
-		plantest.Equal(t, words, strings.Join(got, "; "), want)
+		e := plantest.Must(exposure.OfSafe(t.Context(), plantest.Plan(plantest.Heartbeat(), words)))
+		plantest.Equal(t, words, describeAll(e.Faults), want)
 	}
 }
 
@@ -111,12 +109,14 @@ func TestFixBesideASafeIsForTheLikeliestFaultThatBreaksIt(t *testing.T) {
 
 func TestLongerLeaseIsOfferedOnlyIfTheJobOutlastsThePresentOne(t *testing.T) {
 	for flags, want := range map[string]string{
-		"--ttl 10s --job-time 20s --faults none": "25s for 20s",
-		"--ttl 10s --job-time 10s --faults none": "12s for 10s",
-		"--ttl 10s --job-time 20s --pause 30s":   "1m0s for 20s",
-		"--ttl 10s --work 20s --faults none":     "25s for 20s",
-		"--ttl 10s --job-time 5s --pause 30s":    "none",
-		"--ttl 1s --faults pause":                "none",
+		"--ttl 10s --job-time 20s --faults none":           "25s for 20s",
+		"--ttl 10s --job-time 10s --faults none":           "12s for 10s",
+		"--ttl 10s --job-time 20s --pause 30s":             "1m0s for 20s",
+		"--ttl 10s --work 20s --faults none":               "25s for 20s",
+		"--ttl 10s --work 6s --workload rmw --faults none": "15s for 12s",
+		"--ttl 10s --job-time 20s --faults restart":        "25s for 20s",
+		"--ttl 10s --job-time 5s --pause 30s":              "none",
+		"--ttl 1s --faults pause":                          "none",
 	} {
 		got := "none"
 		if lease := plantest.Must(exposure.LongerLease(t.Context(), plantest.PlanWith("ttl", plantest.Flags(flags)))); lease != nil {

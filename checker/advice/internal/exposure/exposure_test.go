@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
+	"lockcheck/checker/advice/internal/exposure"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -136,7 +138,6 @@ func TestRepairAnswersTheViolationThatACheckShows(t *testing.T) {
 
 // A call's own lease overrides that of Spring's registry, so raising expireAfter would not help.
 func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
 	for code, want := range map[string]string{
 		`registry.obtain("job").lock(Duration.ofMinutes(10));`:           "lock.ttl",
 		`new RedisLockRegistry(redis, "locks", Duration.ofMinutes(10));`: "expireAfter",
@@ -145,8 +146,8 @@ func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
 		if err := os.WriteFile(file, []byte("RedisLockRegistry registry;\n"+code), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		r := check(t, "spring-redis", request.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
-		if lease := r.Exposure.Lease; lease == nil || lease.Option != want {
+		p := planFor(t, "spring-redis", request.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
+		if lease := plantest.Must(exposure.LongerLease(t.Context(), p)); lease == nil || lease.Option != want {
 			t.Errorf("%s: got %+v, want %s", code, lease, want)
 		}
 	}
@@ -156,8 +157,8 @@ func TestLongerLeaseNamesWhatTheFileSets(t *testing.T) {
 	if err := os.WriteFile(file, []byte("import redis\nr.set('job', t, nx=True, ex=30)"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	r := check(t, "redis", request.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
-	if lease := r.Exposure.Lease; lease == nil || lease.Option != "PX" {
+	p := planFor(t, "redis", request.Request{Config: file, Faults: "none", Params: map[string]string{"job-time": "20m"}})
+	if lease := plantest.Must(exposure.LongerLease(t.Context(), p)); lease == nil || lease.Option != "PX" {
 		t.Errorf("for Redis: got %+v", lease)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/report/words"
 )
 
 func TestSafeNamesTwoHoldersWithoutAFault(t *testing.T) {
@@ -26,5 +27,21 @@ func TestSafeNamesTwoHoldersWithoutAFault(t *testing.T) {
 		if e.BothActWithoutFault != c.want || c.want && e.BothAct.Flags != "--faults none --property mutual-exclusion" {
 			t.Errorf("%s: got %t, by %+v", name, e.BothActWithoutFault, e.BothAct)
 		}
+	}
+}
+
+func TestTwoHoldersAreNamedOnlyBesideAGuard(t *testing.T) {
+	overlap := script{"--faults pause --property mutual-exclusion": words.MutualExclusion}
+	for name, c := range map[string]struct {
+		stage *stage
+		want  string
+	}{
+		"a fenced lock":           {play(library("ttl-fencing"), "faults=none", overlap), "breaks mutual-exclusion --property mutual-exclusion --faults pause"},
+		"they never overlap":      {play(library("ttl-fencing"), "faults=none", nil), "none"},
+		"no guard":                {play(library("ttl"), "faults=none", overlap), "none"},
+		"the verdict is about it": {play(library("ttl-fencing"), "faults=none property=mutual-exclusion", overlap), "none"},
+		"it is not declared":      {play(plantest.Heartbeat("GUARD: none", "GUARD: fencing"), "faults=none", overlap), "none"},
+	} {
+		plantest.Equal(t, name, describeIfAny(exposure.BothAct(t.Context(), c.stage.Plan)), c.want)
 	}
 }

@@ -3,6 +3,8 @@ package exposure_test
 import (
 	"testing"
 
+	"lockcheck/checker/advice/internal/exposure"
+	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
@@ -41,6 +43,24 @@ func TestATimedSafeHasTheImmuneFaultsThatItLeftOut(t *testing.T) {
 		}
 		if listed != want {
 			t.Errorf("with the faults %q, a clock jump is listed %d times", faults, listed)
+		}
+	}
+}
+
+func TestOneMorePauseIsNamedOnlyIfItHarms(t *testing.T) {
+	for _, c := range []struct{ words, outcome, want string }{
+		{"timed faults=pause=1", plantest.LostData, "breaks no-stale-write --faults pause=2"},
+		{"timed faults=pause=1", plantest.GrantedTwice, "lesser grant-exclusion --faults pause=2"},
+		{"timed faults=pause=1", "", "none"},
+		{"timed faults=pause=1", "undecided", "none"},
+	} {
+		s := play(plantest.Text(timedToy), c.words, script{"--faults pause=2 --timing bounded": c.outcome})
+		plantest.Equal(t, c.outcome, describeIfAny(exposure.FurtherPause(t.Context(), s.Plan)), c.want)
+	}
+	for _, words := range []string{"faults=pause=1", "timed faults=pause", "timed faults=crash=1"} {
+		s := play(plantest.Text(timedToy), words, nil)
+		if exposure.FurtherPause(t.Context(), s.Plan) != nil || s.searches != nil {
+			t.Errorf("%s: the searches are %s", words, s.searched())
 		}
 	}
 }
