@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
+	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -164,5 +166,13 @@ func TestExtensionThatFailsRefusesTheChange(t *testing.T) {
 	planted := errors.New("planted")
 	if _, err := leasePlan("").With(plan.Change{Extend: func(*syntax.Model) error { return planted }}); !errors.Is(err, planted) {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestEditedModelIsOfferedToNoRelative(t *testing.T) {
+	p := leasePlan("faults=none")
+	edited := plantest.Must(p.With(plan.Change{Edit: func(*syntax.Model, *murphi.Settings) error { return nil }}))
+	if offered := slices.Concat(edited.Lineages()...); offered != nil {
+		t.Errorf("%d models are offered", len(offered))
 	}
 }

@@ -173,3 +173,26 @@ func TestRequestsForFairness(t *testing.T) {
 		}
 	}
 }
+
+func TestVerdictOfAFairCheck(t *testing.T) {
+	one := []string{"N: 2", "N: 1"}
+	for name, c := range map[string]struct {
+		edit []string
+		want checker.Verdict
+	}{
+		"a worker starves":       {nil, checker.Unsafe},
+		"one alone does not":     {one, checker.Safe},
+		"but an invariant fails": {append(one, `"one-holder" forall`, `"one-holder" false & forall`), checker.Unsafe},
+	} {
+		res := plantest.Must(plantest.Plan(plantest.Text(mutex, c.edit...), "fair").Run(t.Context(), plan.Settings{}))
+		plantest.Equal(t, name, res.Verdict, c.want.String())
+	}
+}
+
+// Symmetry leaves the ordinary search two states, and that for loops has three.
+func TestFairCheckIsIncompleteIfOnlyItsLoopsAreUndecided(t *testing.T) {
+	res := plantest.Must(plantest.Plan(plantest.Text(mutex), "fair").Run(t.Context(), limited(request.Limits{MaxStates: 2})))
+	if res.Verdict != checker.Incomplete || res.Properties[0].Decision != checker.Holds {
+		t.Errorf("got %v with %+v", res.Verdict, res.Properties)
+	}
+}

@@ -32,6 +32,7 @@ func TestFailingStepPrecedesTheViolationsThatItMayCause(t *testing.T) {
 		{named, []checker.PropertyResult{holds, twice, failed}, []checker.PropertyResult{holds, failed, twice}},
 		{"", []checker.PropertyResult{holds, twice, unlocked}, []checker.PropertyResult{holds, unlocked, twice}},
 		{named, []checker.PropertyResult{holds, twice, unlocked}, []checker.PropertyResult{holds, twice, unlocked}},
+		{"property=grant-exclusion", []checker.PropertyResult{twice, unlocked}, []checker.PropertyResult{twice, unlocked}},
 		{named, []checker.PropertyResult{holds, stuck, unlocked}, []checker.PropertyResult{holds, unlocked, stuck}},
 	} {
 		res := &checker.Result{Properties: slices.Clone(c.given)}

@@ -140,3 +140,13 @@ func TestResultForAnyClientsBelongsToThePlanOfItsSize(t *testing.T) {
 		plantest.Equal(t, name, fmt.Sprint(exact.Clients(), " ", exact.Request.AnyClients), c.want)
 	}
 }
+
+func TestNumberOfClientsFollowsItsParameter(t *testing.T) {
+	for p, want := range map[*plan.Plan]int{
+		plantest.Plan(plantest.Text(mutex), "workers=1"): 1,
+		leasePlan(""):               2,
+		plantest.PlanWith(tinyLock): 0,
+	} {
+		plantest.Equal(t, p.Command(), p.Clients(), fmt.Sprint(want))
+	}
+}

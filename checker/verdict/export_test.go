@@ -35,3 +35,5 @@ var (
 	HidesFencedReads = hidesFencedReads
 	HidesStuckLock   = hidesStuckLock
 )
+
+var WithSingleFaults = withSingleFaults

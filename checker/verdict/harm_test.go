@@ -4,7 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker"
 	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 )
 
 // lesserHarm is a search that has stopped by itself, before it decided whether data is lost.
@@ -96,5 +100,34 @@ func TestResultNamesItsCause(t *testing.T) {
 	s = plantest.NewScenario(t, "two-faults leak=true first-harm", lost)
 	if _, err := s.Reach(); err != nil || s.Searches() != "own" {
 		t.Errorf("got %v after %s", err, s.Searches())
+	}
+}
+
+func TestTimedCheckRulesOutLostDataForAllDurations(t *testing.T) {
+	outcomes := script{"own": "?V- budget", "worst/no stalls": "H--"}
+	plantest.CheckRules(t, []plantest.Rule{
+		{"an untimed check has its runs", "timed worst-timing", outcomes, "own, worst/no stalls@5000000", "UNSAFE HV budget"},
+		{"none has", "timed", outcomes, "own", "UNSAFE ?V budget"},
+	})
+}
+
+func TestOnlyABaselineSeeksEveryLossUnderEachFault(t *testing.T) {
+	p := plantest.PlanWith(plantest.Header + `var stale, lost: boolean;
+startstate begin stale := false; lost := false; end;
+rule "Pause"  --! fault pause
+  begin stale := true; end;
+rule "Crash"  --! fault crash
+  begin lost := true; end;
+invariant "no-stale-write" !stale;
+invariant "no-lost-update" !lost;
+invariant "grant-exclusion" false;`)
+	for failureStates, want := range map[int64]string{
+		0:   "[no-stale-write grant-exclusion]",
+		900: "[no-stale-write no-lost-update grant-exclusion]",
+	} {
+		own := plantest.Must(p.Run(t.Context(), plan.Settings{Limits: request.Limits{First: true}}))
+		own.Limit = &checker.Limit{Kind: checker.LimitBudget}
+		res := plantest.Must(verdict.WithSingleFaults(t.Context(), p, own, plan.Settings{Limits: request.Limits{FailureStates: failureStates}}))
+		plantest.Equal(t, "the violations", res.Violated(), want)
 	}
 }

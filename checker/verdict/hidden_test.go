@@ -3,8 +3,10 @@ package verdict_test
 import (
 	"testing"
 
+	"lockcheck/checker"
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
@@ -52,4 +54,42 @@ func TestThirdClientIsSearchedForLostDataFirst(t *testing.T) {
 		{"a timeout ends the first", tries, script{"own": "HHH", "third client/data": "?-- time"}, data, "INCOMPLETE ??? time"},
 		{"only the data is asked for", tries + " property=no-stale-write", script{"own": "H--", "third client": "H--"}, "own, third client@25000", "SAFE H"},
 	})
+}
+
+// Asking for more clients must not hide what the default number shows.
+func TestSearchThatRunsOutFallsBackOnFewerClients(t *testing.T) {
+	const tries, tooLarge = "tries=workload ", "??- states"
+	const whole = "own, reads@100000, reads/none@100000"
+	const two = ", reads/third client/data@100000"
+	const ranOut = "SAFE HHH; a job with fenced reads without a fault, and otherwise in part"
+	with := func(reads, fewer string) script {
+		return script{"own": "HHH", "reads": reads, "reads/none": "H--", "reads/third client/data": fewer, "4": "HHH"}
+	}
+	plantest.CheckRules(t, []plantest.Rule{
+		{"two lose an update", tries + "clients=3", with(tooLarge, "V--"), whole + two + two, "UNSAFE ???V"},
+		{"two do not", tries + "clients=3", with(tooLarge, "H--"), whole + two, ranOut},
+		{"nor do three", tries + "clients=4", with(tooLarge, "H--"), whole + two + two, ranOut},
+		{"two are asked for", tries + "clients=2", with(tooLarge, "V--"), whole, ranOut},
+		{"the whole search ends", tries + "clients=3", with("H--", "V--"), "own, reads@100000", "SAFE HHH"},
+		{"the smaller one has a bug", tries + "clients=3", with(tooLarge, "bug"), whole + two, "error"},
+	})
+}
+
+func TestOnlyASearchBehindADefaultForSomePropertiesIsSliced(t *testing.T) {
+	s := plantest.NewScenario(t, "tries=clients", script{"own": "HHH", "third client/data": "H--", "third client": "HHH"})
+	plantest.Must(s.Reach())
+	for name, want := range map[string]bool{"third client/data": true, "third client": false} {
+		if got := s.Received[name]; got.Sliced != want || got.MaxZonesOfState != budget.ZonesOfState {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+func TestLongJobThatRunsOutIsNamedAsSuch(t *testing.T) {
+	p := plantest.Plan(plantest.Library("redis"), "ttl=30s pause=25s faults=crash property=no-stale-write")
+	safe := plantest.Must(p.Run(t.Context(), plan.Settings{}))
+	res := plantest.Must(verdict.TryDefaults(budget.Shared(t.Context(), 1), p, safe))
+	if res.Verdict != checker.Safe || len(res.Shortfalls) != 1 || res.Shortfalls[0].With != "a long job" || res.Shortfalls[0].EachAlone {
+		t.Errorf("got %s with %+v", plantest.Outcome(res), res.Shortfalls)
+	}
 }

@@ -102,3 +102,10 @@ func TestFactsOfALockNeedNoSearch(t *testing.T) {
 		plantest.Equal(t, c.lock+" "+c.words, strings.Join(got, "; "), c.want)
 	}
 }
+
+func TestSurveyOfASafeLockSeeksTheFixOfAPauseFirst(t *testing.T) {
+	lost := script{"--faults pause": plantest.LostData, "--faults crash": plantest.LostData, "--faults failover": plantest.LostData}
+	s := play(plantest.Text(toy), "faults=none", lost)
+	e := plantest.Must(exposure.Survey(t.Context(), s.Plan, exposure.Query{RepairOf: &s.Plan}))
+	plantest.Equal(t, "the fault", e.Fix.Against, "pause")
+}

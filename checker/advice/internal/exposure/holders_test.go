@@ -45,3 +45,10 @@ func TestTwoHoldersAreNamedOnlyBesideAGuard(t *testing.T) {
 		plantest.Equal(t, name, describeIfAny(exposure.BothAct(t.Context(), c.stage.Plan)), c.want)
 	}
 }
+
+func TestLockOfTheLibraryIsNotSearchedForTwoHoldersWithoutAFault(t *testing.T) {
+	s := play(plantest.Product("ttl", "crash"), "faults=crash", script{"--faults none --property mutual-exclusion": words.MutualExclusion})
+	if e := plantest.Must(exposure.OfSafe(t.Context(), s.Plan)); e.BothActWithoutFault {
+		t.Errorf("the searches are %s", s.searched())
+	}
+}

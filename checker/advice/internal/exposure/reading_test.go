@@ -91,3 +91,14 @@ func TestFencedReadsAreOfferedOnlyIfTheyRepairTheJob(t *testing.T) {
 		}
 	}
 }
+
+// A SAFE that has checked the job that reads needs no further search to say so.
+func TestVerdictCoversAJobThatReadsOnlyWithItsProperty(t *testing.T) {
+	for words, want := range map[string]report.Outcome{
+		"workload=rmw":                         report.Harmless,
+		"workload=rmw property=no-stale-write": report.NotDecided,
+	} {
+		s := play(plantest.Text(toy), "faults=crash "+words, script{"--workload rmw --faults crash --property no-lost-update": "undecided"})
+		plantest.Equal(t, words, plantest.Must(exposure.OfSafe(t.Context(), s.Plan)).Reading.Outcome, string(want))
+	}
+}

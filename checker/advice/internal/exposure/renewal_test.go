@@ -34,3 +34,20 @@ func TestLongerLeaseIsOnlyForALockThatIsNotRenewed(t *testing.T) {
 		plantest.Equal(t, c.lock+" "+c.words, got, c.want)
 	}
 }
+
+func TestLongerLeaseNamesTheRenewalInAFile(t *testing.T) {
+	const code = "import redis\nlock = r.lock('job', timeout=10)\nlock.extend(10)"
+	file := request.ConfigFile{Name: "job.py", Text: []byte(code)}
+	p := planFor(t, "redis-py", request.Request{ConfigFiles: []request.ConfigFile{file}, Faults: "none", Params: map[string]string{"job-time": "1m"}})
+	plantest.Equal(t, "the place", plantest.Must(exposure.LongerLease(t.Context(), p)).RenewedAt, "job.py:3")
+}
+
+// Only the user's own figure says that a job outlasts the lease.
+func TestLongerLeaseIsNotOfferedForADefaultJob(t *testing.T) {
+	for words, want := range map[string]bool{"ttl=5s": false, "ttl=5s work=6s": true} {
+		p := plantest.Plan(plantest.Model("lease"), "timed faults=none "+words)
+		if got := plantest.Must(exposure.LongerLease(t.Context(), p)) != nil; got != want {
+			t.Errorf("%s: got %t", words, got)
+		}
+	}
+}

@@ -95,3 +95,16 @@ func TestFaultThatBreaksALockAtAnySizeHasNone(t *testing.T) {
 	e := plantest.Must(exposure.Survey(t.Context(), p, exposure.Query{Kinds: []string{"pause"}}))
 	plantest.Equal(t, "the effect", fmt.Sprint(e.Faults[0].Outcome, e.Faults[0].From), "breaks")
 }
+
+func TestOnlyAGuardedTimedCheckIsAlsoSearchedWithoutItsDurations(t *testing.T) {
+	const timed, untimed = "--max-pause 1s --faults crash=1 --timing bounded", "--faults crash"
+	for _, c := range []struct{ lock, words, want string }{
+		{"ttl", "pause=1s", "undecided after 1"},
+		{"ttl-fencing", "pause=1s", "harmless after 2"},
+		{"ttl-fencing", "faults=pause", "undecided after 1"},
+	} {
+		s := play(library(c.lock), c.words, script{timed: "undecided", untimed: "undecided"})
+		e := plantest.Must(exposure.Survey(t.Context(), s.Plan, exposure.Query{Kinds: []string{"crash"}}))
+		plantest.Equal(t, s.searched(), fmt.Sprint(e.Faults[0].Outcome, " after ", len(s.searches)), c.want)
+	}
+}
