@@ -213,10 +213,14 @@ func (c *source) quoted(t token, scope *Key) {
 	}
 	at, ends := c.file, indexLines(t.text)
 	prose := at.prose || !onlySettings().MatchString(t.unquoted())
+	secret := secretsIn(t.text)
 	for _, m := range matches {
 		name := t.text[m[2]:m[3]]
 		at.key = scope.below(name)
 		at.address = c.file.address.below(name)
+		if secret.has(m[3] - 1) {
+			at.conceal(place{key: scope, address: c.file.address})
+		}
 		at.prose = prose || t.text[m[4]] == ':'
 		c.add(at, t.line+ends.line(m[0])-1, t.text[m[6]:m[7]], Literal)
 	}

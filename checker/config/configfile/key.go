@@ -12,10 +12,11 @@ type Key struct {
 	Name   string
 	depth  int // 1 at the top level
 
-	pinned string // see Segment
-	joined bool   // a dot divides it from its parent
-	inList bool   // see Segment
-	single bool   // see IsSingleEntry
+	written string // the name with a secret that Name conceals, or ""
+	pinned  string // see Segment
+	joined  bool   // a dot divides it from its parent
+	inList  bool   // see Segment
+	single  bool   // see IsSingleEntry
 }
 
 // IsSingleEntry reports whether k is an item of a list such as [{a: 1}, {b: 2}], which stands for one mapping.
@@ -24,7 +25,7 @@ func (k *Key) IsSingleEntry() bool { return k != nil && k.single }
 // A Segment is a key as the file writes it, which may have dots.
 type Segment struct {
 	Name string
-	// Pinned is the name in a pin, if that differs because the key is an address.
+	// Pinned is the name in a pin, if that differs because the key is an address or is concealed.
 	Pinned string
 	InList bool // it stands for an item of a list
 }
@@ -55,6 +56,19 @@ func (k *Key) Path(n int) []string {
 	slices.Reverse(path)
 	return path
 }
+
+// WrittenPath is like Path, with what the names conceal. It may hold a secret, and must never be printed.
+func (k *Key) WrittenPath(n int) []string {
+	path := k.Path(n)
+	for i := range slices.Backward(path) {
+		path[i] = cmp.Or(k.written, k.Name)
+		k = k.Parent
+	}
+	return path
+}
+
+// IsConcealed reports whether Name leaves out what may be a secret.
+func (k *Key) IsConcealed() bool { return k.written != "" }
 
 // Names returns the whole path without its empty names.
 func (k *Key) Names() []string {

@@ -103,6 +103,7 @@ func words(text string, line int) []word {
 // A flag without a value is true.
 func (p *parser) arguments(args []word, at place) {
 	at.command = true
+	isSecret := secretWords(at.key, args)
 	for i, arg := range args {
 		key, value, assigned := strings.Cut(strings.Trim(arg.text, `"';,[]`), "=")
 		if nested := strings.TrimLeft(value, `"'`); strings.HasPrefix(nested, "-") && strings.Contains(nested, "=") {
@@ -121,7 +122,11 @@ func (p *parser) arguments(args []word, at place) {
 		default:
 			value = "true"
 		}
-		below := at.below(withoutEarlierValue(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-")))
+		name := withoutEarlierValue(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-"))
+		below := at.below(name)
+		if keyEnd := strings.Index(arg.text, key) + len(key); isSecret(i, keyEnd-1) {
+			below.conceal(at)
+		}
 		if below.address != at.address {
 			below.address.inList = arg.inList
 		}

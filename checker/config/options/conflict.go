@@ -220,7 +220,7 @@ func (c candidate) selectors(leaf bool) (all []string) {
 		}
 		keys = append(keys, strings.Join(path[:n], "."))
 	}
-	if words := splitWords(c.extra); words != nil && last >= 0 && c.keys == 1 { // WEB of WEB_LEASE_DURATION
+	if words := splitWords(c.extra); words != nil && last >= 0 && c.keys == 1 && !c.Key.IsConcealed() { // WEB of WEB_LEASE_DURATION
 		name := c.Key.Name
 		end := strings.Index(strings.ToLower(name), words[len(words)-1]) + len(words[len(words)-1])
 		keys = append(keys, name[:min(end, len(name))])

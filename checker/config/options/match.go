@@ -9,7 +9,7 @@ import (
 	"lockcheck/specs"
 )
 
-// A key is a setting's name in words, whatever its case style.
+// A key is a setting's name in words, whatever its case style. They may hold a secret, and only serve to recognize it.
 type key struct {
 	words []string // of the last few keys, in lower case
 	first []bool   // whether each word begins a key
@@ -22,7 +22,7 @@ const (
 )
 
 func newKey(name *configfile.Key) key {
-	k := key{path: name.Path(maxContextKeys)}
+	k := key{path: name.WrittenPath(maxContextKeys)}
 	for _, part := range k.path[max(0, len(k.path)-maxNameKeys):] {
 		for i, word := range splitWords(part) {
 			k.words, k.first = append(k.words, word), append(k.first, i == 0)

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
@@ -64,9 +65,7 @@ func Of(m *syntax.Model, e specs.Entry) Vocabulary {
 }
 
 // Fold makes camel, snake and kebab case equal.
-func Fold(name string) string { return strings.ToLower(separators.Replace(name)) }
-
-var separators = strings.NewReplacer("-", "", "_", "", ".", "")
+func Fold(name string) string { return configfile.Fold(name) }
 
 func hasName(names []string, name string) bool {
 	return slices.ContainsFunc(names, func(known string) bool { return Fold(known) == Fold(name) })

@@ -96,6 +96,40 @@ func TestNoSecretIsPrinted(t *testing.T) {
 	}
 }
 
+func TestPasswordThatRunsIntoAKeyIsNotPrinted(t *testing.T) {
+	t.Chdir(t.TempDir())
+	files := map[string]string{
+		"a.yaml": `url: "§"`, "b.yaml": `args: ["§"]`, "a.cnf": "§", "a.env": `URL="§"`, "a.json": `{"url": "§"}`,
+		"a.go": `func f() { open("§") }`, "a.sh": "run §",
+	}
+	credentials := []string{"Password = ", "Server=db;Pwd= ", "Password=", "password: ", "Server=db;Password=my ", "--password ", "API_KEY = "}
+	keys := []string{"-wait_timeout=300", "_WAIT_TIMEOUT=300", ".hunter2.wait_timeout=300", "WaitTimeout=300", "-wait_timout=300",
+		"-wait_timeout=300 wait_timeout=200", "-wait_timeout=300;other-wait_timeout=200"}
+	for name, form := range files {
+		for _, credential := range credentials {
+			for _, key := range keys {
+				text := strings.Replace(form, "§", credential+plantedSecret+key, 1)
+				if said := everythingSaid(t, one("mysql", name, text, "")); strings.Contains(said, plantedSecret) {
+					t.Errorf("%s\nleaks in %s", text, said)
+				}
+			}
+		}
+	}
+}
+
+func TestKeyAfterAPasswordIsRead(t *testing.T) {
+	checkAll(t,
+		one("mysql", "a.yml", `url: "Password = hunter2-wait_timeout=300"`, "--wait-timeout 5m | a.yml:1: ***-wait_timeout 300"),
+		one("mysql", "a.yml", `url: "Password = 'a;hunter2-wait_timeout=300'"`, "--wait-timeout 5m | !hunter2"),
+		one("mysql", "a.yml", "password: hunter2-wait_timeout=300", "--wait-timeout 5m | !hunter2"),
+		one("mysql", "a.yml", `url: "Password = hunter2-wait_timout=300"`, "a.yml:1: | resembles wait_timeout | !hunter2"),
+		one("mysql", "a.yml", `url: "password=x wait_timeout=300"`, "--wait-timeout 5m | a.yml:1: wait_timeout 300"),
+		one("mysql", "a.yml", `url: "Password = x; db_wait_timeout=300"`, "--wait-timeout 5m | a.yml:1: db_wait_timeout 300"),
+		one("mysql", "a.sh", "env PASSWORD=x DB_WAIT_TIMEOUT=300 run", "--wait-timeout 5m | a.sh:1: DB_WAIT_TIMEOUT 300"),
+		one("mysql", "a.sh", "run --password --db-wait-timeout=300", "--wait-timeout 5m | a.sh:1: db-wait-timeout 300"),
+	)
+}
+
 func TestOptionOfAddressIsRead(t *testing.T) {
 	checkAll(t,
 		one("mysql", "a.env", "URL=mysql://app:hunter2@db/app?wait_timeout=300", "--wait-timeout 5m | a.env:1: mysql://***?wait_timeout 300"),
