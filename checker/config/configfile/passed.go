@@ -114,6 +114,9 @@ func (r *argumentReader) readParameters(parameters, options []string) {
 // readKeywords reads the keywords that a spread passes. Arguments that it passes by position stay hidden.
 func (r *argumentReader) readKeywords(spread span, keywords []string) {
 	object := r.contentOf(spread, 0)
+	if !object.isShown && object.members == nil {
+		object = r.zeroValueContent(spread)
+	}
 	for _, member := range object.members {
 		if member.name == "" {
 			object.isShown = false
@@ -257,10 +260,33 @@ func (r *argumentReader) readKnown(arg argument) {
 // hasValue reports whether an expression surely has one of some values, each a literal or a call such as NoRetry().
 func (c *source) hasValue(s span, values ...string) bool {
 	if v, isKnown := c.evaluate(s, 0); isKnown {
-		return v.kind == Literal && containsFold(values, v.String())
+		return v.kind == Literal && (containsFold(values, v.String()) || !v.isString && IsNumberAmong(v.String(), values))
+	}
+	if IsNumberAmong(c.numberText(s), values) {
+		return true
 	}
 	open := c.calledAt(s)
 	return open >= 0 && c.chainTo(open-1).first == s.start && slices.Contains(values, c.join(open-1, s.end))
+}
+
+// numberText returns the text of an expression or its constant, if that is short enough to be one number.
+func (c *source) numberText(s span) string {
+	const maxTokens = 4 // as in .1e-1
+	if d := c.lookUp(s); d != nil && d.constant {
+		s = d.value
+	}
+	if s.start >= s.end || s.end-s.start > maxTokens || s.end > len(c.tokens) {
+		return ""
+	}
+	return c.text[c.at(s.start).start:c.at(s.end-1).end]
+}
+
+var fraction = pattern(`^(?:\d*\.\d+|\d+(?:\.\d*)?[eE]-\d+|\.\d+[eE]-\d+)$`)
+
+// IsNumberAmong reports whether a text is a fraction that equals one of some values, as .01, 0.010 and 1e-2 equal 0.01.
+func IsNumberAmong(text string, values []string) bool {
+	number, err := strconv.ParseFloat(text, 64)
+	return err == nil && fraction().MatchString(text) && slices.Contains(values, strconv.FormatFloat(number, 'f', -1, 64))
 }
 
 // isConstant reports whether an option has a literal value, which no other code replaces.

@@ -211,6 +211,36 @@ var knownArguments = []scenario{
 
 func TestArgumentsOfLockCalls(t *testing.T) { checkAll(t, knownArguments...) }
 
+func TestDefaultInAnotherSpelling(t *testing.T) {
+	for _, text := range []string{"locks.acquire(['a'], 9000, {driftFactor: §})", "const D = §\nnew Redlock(c, {driftFactor: D}).acquire(['a'], 9000)"} {
+		for _, same := range []string{".01", "0.010", "1e-2", ".1e-1"} {
+			nodeRedlock(strings.Replace(text, "§", same, 1), "--ttl 9000ms"+noDoubt).check(t)
+		}
+		for _, other := range []string{".001", "-.01", ".01 / 2", "a.01", "1e-3", "01"} {
+			nodeRedlock(strings.Replace(text, "§", other, 1), "--ttl 9000ms | give yours with --margin").check(t)
+		}
+	}
+}
+
+func TestZeroValueOfOptions(t *testing.T) {
+	const declared, obtain = "var o redislock.Options\n", "l, _ := c.Obtain(ctx, k, time.Minute, &o)\n"
+	const hidden = "?a.go:" + cannotSee
+	local := func(body, want string) scenario { return redislock("func f() {\n"+body+"}", want) }
+	checkAll(t,
+		local(declared+obtain+"l.Refresh(ctx, time.Minute, &o)\n", "--ttl 1m"+noDoubt),
+		local(declared+"o.Metadata = m\n"+obtain, "--ttl 1m"+noDoubt),
+		local("var o *redislock.Options\nc.Obtain(ctx, k, time.Minute, o)\n", "--ttl 1m"+noDoubt),
+		local(declared+"o.Token = host\n"+obtain, "--ttl 1m | Token lets"),
+		local("var o redislock.Options = load()\n"+obtain, hidden),
+		local("var o mine.Options\n"+obtain, hidden),
+		redislock(declared+"func f() {\n"+obtain+"}", hidden),
+		redislock("func f() {\n"+declared+"}\nfunc g() {\n"+obtain+"}", hidden),
+	)
+	for _, change := range []string{"configure(&o)", "o = load()", "o, err = load()", "p := &o", `flag.StringVar(&o.Token, "t", "", "")`, "o.Token, err = host()"} {
+		local(declared+change+"\n"+obtain, hidden).check(t)
+	}
+}
+
 func TestTypeOfLease(t *testing.T) {
 	const asString, asDuration = " | gets its lease as a string, which its library drops or misreads; pass a plain number", " | as a duration, which"
 	js := func(text, want string) scenario { return one("redis", "a.js", text, want) }

@@ -152,7 +152,12 @@ func (v *view) uncoveredKeys(f *file) (uses []configfile.UncoveredUse) {
 	}
 
 	for _, s := range f.Settings {
-		if feature := features[Fold(s.Key.String())]; feature != nil && !slices.Contains(feature.Defaults, s.Value) {
+		feature := features[Fold(s.Key.String())]
+		if feature == nil {
+			continue
+		}
+		isDefault := slices.Contains(feature.Defaults, s.Value) || configfile.IsNumberAmong(s.Value, feature.Defaults)
+		if !isDefault {
 			uses = append(uses, configfile.UncoveredUse{Uncovered: feature, Setting: s})
 		}
 	}
