@@ -46,7 +46,7 @@ func BenchmarkPlan(b *testing.B) {
 func TestFirstOfTwoInvalidSettingsIsBlamed(t *testing.T) {
 	req := request.Request{Params: map[string]string{"clients": "2", "release": "soon", "workload": "idle"}}
 	_, err := plantest.Library("ttl").Plan(req)
-	if e, ok := errors.AsType[*request.RequestError](err); !ok || e.Flag == "clients" || !strings.Contains(e.Error(), "--"+e.Flag) {
+	if e, ok := errors.AsType[*request.RequestError](err); !ok || e.Flag != "release" || !strings.Contains(e.Error(), "--release") {
 		t.Errorf("got %#v", err)
 	}
 }

@@ -170,9 +170,11 @@ func TestExtensionThatFailsRefusesTheChange(t *testing.T) {
 }
 
 func TestEditedModelIsOfferedToNoRelative(t *testing.T) {
-	p := leasePlan("faults=none")
-	edited := plantest.Must(p.With(plan.Change{Edit: func(*syntax.Model, *murphi.Settings) error { return nil }}))
-	if offered := slices.Concat(edited.Lineages()...); offered != nil {
-		t.Errorf("%d models are offered", len(offered))
+	edit := func(*syntax.Model, *murphi.Settings) error { return nil }
+	for isEdited, change := range map[bool]plan.Change{false: {Faults: "pause"}, true: {Faults: "pause", Edit: edit}} {
+		derived := plantest.Must(leasePlan("faults=none").With(change))
+		if offered := slices.Concat(derived.Lineages()...); (offered == nil) != isEdited {
+			t.Errorf("edited %t: %d models are offered", isEdited, len(offered))
+		}
 	}
 }

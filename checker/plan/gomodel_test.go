@@ -67,6 +67,7 @@ func TestOnlyAFairCheckOfAGoModelFindsALoop(t *testing.T) {
 	}
 }
 
+// A panic leaves its search undecided, which counts as too large.
 func TestChangedCheckOfAGoModel(t *testing.T) {
 	p := climber(request.Request{Faults: "none", Properties: []string{"low"}})
 	for name, c := range map[string]struct {

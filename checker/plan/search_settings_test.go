@@ -2,7 +2,7 @@ package plan_test
 
 import (
 	"fmt"
-	"os"
+	"io/fs"
 	"testing"
 
 	"lockcheck/checker"
@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/specs"
 )
 
 func TestUnreachedCover(t *testing.T) {
@@ -132,6 +133,8 @@ func TestWhichSearchesMayUseAnotherProgram(t *testing.T) {
 }
 
 func TestStaleReadsShareANumberUnlessStatesAreCompared(t *testing.T) {
+	// This needs the included observer, of which specs.Starter has only a copy.
+	starter := string(plantest.Must(fs.ReadFile(specs.ShortModels(), "starter/starter.murphi")))
 	for name, c := range map[string]struct {
 		request request.Request
 		want    bool
@@ -141,7 +144,7 @@ func TestStaleReadsShareANumberUnlessStatesAreCompared(t *testing.T) {
 		"to find stuttering": {request.Request{Deadlock: new(checker.DeadlockStuttering)}, false},
 	} {
 		c.request.Params = map[string]string{"workload": "rmw"}
-		p := planFor(plantest.Text(string(plantest.Must(os.ReadFile("../../specs/starter/starter.murphi")))), c.request)
+		p := planFor(plantest.Text(starter), c.request)
 		if got := p.SearchedModel() != p.Model; got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}

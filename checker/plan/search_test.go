@@ -43,7 +43,7 @@ func TestCheckpointResumesOnlyItsOwnRequest(t *testing.T) {
 	}
 }
 
-func TestSearchWithoutStallsIsNoneForATimedCheck(t *testing.T) {
+func TestTimedCheckIsNeverSearchedWithoutStalls(t *testing.T) {
 	p := leasePlan("pause=1s")
 	if res := plantest.Must(p.Run(t.Context(), plan.Settings{Method: plan.WithoutStalls, Goals: p.Properties})); res != nil {
 		t.Errorf("got %v", res.Verdict)

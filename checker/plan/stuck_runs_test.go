@@ -31,8 +31,8 @@ func TestStuckRunIsHeldToTheTimedRules(t *testing.T) {
 	}{
 		{"the job outlasts the lease", "work=1m", []string{"POLLS", "false"}, true},
 		{"the job ends in time", "work=1s", []string{"POLLS", "false"}, false},
-		{"a timed rule changes nothing", "work=1m", []string{"POLLS", "TIMED & false"}, true},
-		{"it does, and the job ends in time", "work=1s", []string{"POLLS", "TIMED & false"}, false},
+		{"a rule reads TIMED but never fires", "work=1m", []string{"POLLS", "TIMED & false"}, true},
+		{"the same, and the job ends in time", "work=1s", []string{"POLLS", "TIMED & false"}, false},
 		{"only a timed rule ends the wait", "work=1m", []string{"POLLS", "TIMED"}, false},
 		{"only a timed rule has the deadline", "work=1m", []string{"POLLS", "false", "liveness", deadline + "liveness"}, false},
 	} {

@@ -11,12 +11,12 @@ import (
 	"lockcheck/checker/verdict"
 )
 
-// refusingCluster is a cluster whose first task fails.
-type refusingCluster struct{ bfs.Cluster }
+// unusedCluster is a [bfs.Cluster] for a search that is refused or scripted. Its methods panic.
+type unusedCluster struct{ bfs.Cluster }
 
 func TestClusterTakesOnlyAnExactUntimedCheck(t *testing.T) {
 	for words, flag := range map[string]string{"pause=1s": "timing", "prove": "prove", "clients=any": "clients", "max-failover=1m": "timing"} {
-		_, err := verdict.CheckOn(t.Context(), plantest.Plan(plantest.Library("ttl"), words), refusingCluster{})
+		_, err := verdict.CheckOn(t.Context(), plantest.Plan(plantest.Library("ttl"), words), unusedCluster{})
 		if refused, ok := errors.AsType[*request.RequestError](err); !ok || refused.Flag != flag {
 			t.Errorf("%s: got %v", words, err)
 		}
@@ -26,9 +26,12 @@ func TestClusterTakesOnlyAnExactUntimedCheck(t *testing.T) {
 func TestSearchOnAClusterSuggestsNoRunDirectory(t *testing.T) {
 	for outcome, want := range map[string]checker.Verdict{"HHH": checker.Safe, "??? states": checker.Incomplete} {
 		s := plantest.NewScenario(t, "", script{"own": outcome})
-		r := plantest.Must(verdict.CheckOn(t.Context(), s.Plan, refusingCluster{}))
-		if r.Result.Verdict != want || s.Received["own"].Cluster == nil || r.Alternatives != nil && r.Alternatives.RunDir {
-			t.Errorf("%s: got %v with %+v", outcome, r.Result.Verdict, r.Alternatives)
+		r := plantest.Must(verdict.CheckOn(t.Context(), s.Plan, unusedCluster{}))
+		if r.Result.Verdict != want || s.Received["own"].Cluster == nil {
+			t.Errorf("%s: got %v after a search with %+v", outcome, r.Result.Verdict, s.Received["own"])
+		}
+		if want == checker.Incomplete && (r.Alternatives == nil || r.Alternatives.RunDir) {
+			t.Errorf("%s: got the alternatives %+v", outcome, r.Alternatives)
 		}
 	}
 }
@@ -91,7 +94,7 @@ func TestOnlyAReportOfTheOwnSearchHasUntriedDefaults(t *testing.T) {
 	}
 }
 
-func TestFilesAreReadBeforeTheirDoubtsAreSettled(t *testing.T) {
+func TestPlanTakesItsSettingsFromAConfigFile(t *testing.T) {
 	for text, isValid := range map[string]bool{"lockWatchdogTimeout: 9000": true, "lockWatchdogTimeout: soon": false} {
 		req := request.Request{ConfigFiles: []request.ConfigFile{{Name: "a.yml", Text: []byte(text)}}}
 		p, err := verdict.Plan(plantest.Library("redisson"), req)

@@ -16,13 +16,12 @@ import (
 
 type counters struct{ X, Y uint16 }
 
-// grid has as many states as side squared. Two holders appear after one step, and data is lost at the far
-// corner if that is reached.
-func grid(side uint16, corner counters) *gomodel.Model[counters] {
+// grid has as many states as side squared. Data is lost in the state loss, which may lie outside it.
+func grid(side uint16, loss counters) *gomodel.Model[counters] {
 	m := gomodel.New("grid", counters{})
 	m.Step("A", "A goes right", func(s counters) bool { return s.X+1 < side }, func(s *counters) { s.X++ })
 	m.Step("B", "B goes up", func(s counters) bool { return s.Y+1 < side }, func(s *counters) { s.Y++ })
-	m.Invariant(plantest.LostData, func(s counters) bool { return s != corner })
+	m.Invariant(plantest.LostData, func(s counters) bool { return s != loss })
 	return m
 }
 
@@ -67,14 +66,14 @@ func TestWhatAGoModelHasNotTested(t *testing.T) {
 		request request.Request
 		want    string // the verdict, the idle faults and the number of notes
 	}{
-		"nothing":                   {grid(3, counters{9, 9}), request.Request{}, "safe [] 0"},
-		"a named fault":             {with(idleFault), request.Request{Faults: "crash"}, "incomplete [crash] 0"},
-		"one that is trusted":       {with(idleFault), request.Request{Faults: "crash", Trusts: request.TrustRequest}, "safe [crash] 0"},
-		"beside a lesser harm":      {with(besideHarm), request.Request{}, "unsafe [crash] 0"},
-		"nothing holds":             {with(besideHarm), request.Request{Properties: []string{plantest.GrantedTwice}}, "unsafe [] 0"},
-		"a goal without fairness":   {with(goal), request.Request{}, "safe [] 1"},
-		"the same in a table":       {with(goal), request.Request{Limits: cell}, "safe [] 0"},
-		"a small model has a limit": {with(idleFault), request.Request{Limits: request.Limits{MaxStates: 2}}, "incomplete [] 0"},
+		"nothing":                  {grid(3, counters{9, 9}), request.Request{}, "safe [] 0"},
+		"a named fault":            {with(idleFault), request.Request{Faults: "crash"}, "incomplete [crash] 0"},
+		"one that is trusted":      {with(idleFault), request.Request{Faults: "crash", Trusts: request.TrustRequest}, "safe [crash] 0"},
+		"beside a lesser harm":     {with(besideHarm), request.Request{}, "unsafe [crash] 0"},
+		"nothing holds":            {with(besideHarm), request.Request{Properties: []string{plantest.GrantedTwice}}, "unsafe [] 0"},
+		"a goal without fairness":  {with(goal), request.Request{}, "safe [] 1"},
+		"the same in a table":      {with(goal), request.Request{Limits: cell}, "safe [] 0"},
+		"a search that ends early": {with(idleFault), request.Request{Limits: request.Limits{MaxStates: 2}}, "incomplete [] 0"},
 	} {
 		r := plantest.Must(checkGo(t, c.model, c.request))
 		plantest.Equal(t, name, fmt.Sprint(r.Result.Verdict, " ", r.IdleFaults, " ", len(r.Notes)), c.want)

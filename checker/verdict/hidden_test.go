@@ -60,18 +60,19 @@ func TestThirdClientIsSearchedForLostDataFirst(t *testing.T) {
 func TestSearchThatRunsOutFallsBackOnFewerClients(t *testing.T) {
 	const tries, tooLarge = "tries=workload ", "??- states"
 	const whole = "own, reads@100000, reads/none@100000"
-	const two = ", reads/third client/data@100000"
+	// A script calls any other number of clients "third client", also a smaller one.
+	const smaller = ", reads/third client/data@100000"
 	const ranOut = "SAFE HHH; a job with fenced reads without a fault, and otherwise in part"
 	with := func(reads, fewer string) script {
 		return script{"own": "HHH", "reads": reads, "reads/none": "H--", "reads/third client/data": fewer, "4": "HHH"}
 	}
 	plantest.CheckRules(t, []plantest.Rule{
-		{"two lose an update", tries + "clients=3", with(tooLarge, "V--"), whole + two + two, "UNSAFE ???V"},
-		{"two do not", tries + "clients=3", with(tooLarge, "H--"), whole + two, ranOut},
-		{"nor do three", tries + "clients=4", with(tooLarge, "H--"), whole + two + two, ranOut},
+		{"two lose an update", tries + "clients=3", with(tooLarge, "V--"), whole + smaller + smaller, "UNSAFE ???V"},
+		{"two do not", tries + "clients=3", with(tooLarge, "H--"), whole + smaller, ranOut},
+		{"nor do three", tries + "clients=4", with(tooLarge, "H--"), whole + smaller + smaller, ranOut},
 		{"two are asked for", tries + "clients=2", with(tooLarge, "V--"), whole, ranOut},
 		{"the whole search ends", tries + "clients=3", with("H--", "V--"), "own, reads@100000", "SAFE HHH"},
-		{"the smaller one has a bug", tries + "clients=3", with(tooLarge, "bug"), whole + two, "error"},
+		{"the smaller one has a bug", tries + "clients=3", with(tooLarge, "bug"), whole + smaller, "error"},
 	})
 }
 

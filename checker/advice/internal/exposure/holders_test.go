@@ -46,9 +46,12 @@ func TestTwoHoldersAreNamedOnlyBesideAGuard(t *testing.T) {
 	}
 }
 
-func TestLockOfTheLibraryIsNotSearchedForTwoHoldersWithoutAFault(t *testing.T) {
-	s := play(plantest.Product("ttl", "crash"), "faults=crash", script{"--faults none --property mutual-exclusion": words.MutualExclusion})
-	if e := plantest.Must(exposure.OfSafe(t.Context(), s.Plan)); e.BothActWithoutFault {
-		t.Errorf("the searches are %s", s.searched())
+func TestOnlyAUsersModelIsSearchedForTwoHoldersWithoutAFault(t *testing.T) {
+	overlap := script{"--faults none --property mutual-exclusion": words.MutualExclusion}
+	for target, want := range map[*plan.Target]bool{plantest.Product("ttl", "crash"): false, plantest.Heartbeat(): true} {
+		s := play(target, "faults=crash", overlap)
+		if got := plantest.Must(exposure.OfSafe(t.Context(), s.Plan)).BothActWithoutFault; got != want {
+			t.Errorf("%s: got %t after %s", target.Name, got, s.searched())
+		}
 	}
 }

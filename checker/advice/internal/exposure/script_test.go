@@ -50,8 +50,8 @@ var timedToy = strings.NewReplacer(
 function intact`,
 ).Replace(toy)
 
-// A script replaces the searches of a lock. It is by the flags of their commands, and gives the violated
-// properties, "undecided", or "idle" if no fault fires. Any other search is SAFE.
+// A script replaces the searches of a lock. It maps the flags of a search's command to the violated
+// properties, to "undecided", or to "idle" if no fault fires. Any other search is SAFE.
 type script map[string]string
 
 // A stage is a check whose searches play a script.
@@ -60,7 +60,7 @@ type stage struct {
 	searches []string
 }
 
-// play plans a check of a target that no other test has.
+// play plans a check that follows a script. It replaces the engine of the target, so tests must not share that.
 func play(target *plan.Target, words string, outcomes script) *stage {
 	s := new(stage)
 	target.Engine = plantest.Engine(func(p *plan.Plan, _ plan.Settings) (*checker.Result, error) {
@@ -107,6 +107,7 @@ func resultOf(p *plan.Plan, outcome string) *checker.Result {
 	return res
 }
 
+// library returns a target of its own for [play], whereas [plantest.Library] shares one.
 func library(name string) *plan.Target { return plantest.Must(plan.Library(name)) }
 
 // describeIfAny is [describe] for an effect that may be nil.

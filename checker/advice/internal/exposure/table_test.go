@@ -90,7 +90,7 @@ func TestSizeThatBreaksFewNodesIsTriedOnMore(t *testing.T) {
 	}
 }
 
-func TestFaultThatBreaksALockAtAnySizeHasNone(t *testing.T) {
+func TestFaultThatBreaksALockAtAnySizeNamesNoSize(t *testing.T) {
 	p := plantest.Plan(plantest.Model("lease"), "timed faults=none work=20s")
 	e := plantest.Must(exposure.Survey(t.Context(), p, exposure.Query{Kinds: []string{"pause"}}))
 	plantest.Equal(t, "the effect", fmt.Sprint(e.Faults[0].Outcome, e.Faults[0].From), "breaks")
