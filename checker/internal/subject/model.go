@@ -165,3 +165,11 @@ func Fired(m *syntax.Model, res *checker.Result, kind string) bool {
 	}
 	return false
 }
+
+// HasTimers reports whether a rule of a model, which need not be type-checked, has a delay.
+func HasTimers(m *syntax.Model) (hasTimer bool) {
+	syntax.InspectRules(m.Items, nil, func(rule *syntax.Rule, _ []*syntax.Quantifier) {
+		hasTimer = hasTimer || rule.Ann.Delay != nil
+	})
+	return hasTimer
+}

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
 
 func checkEdited(t *testing.T, e edit, flags string) *report.Report {
@@ -361,5 +362,13 @@ func TestUndecidedTakeoverNamesItsRule(t *testing.T) {
 		if got := takeoverOf(checkEdited(t, e, "")); !strings.Contains(got, want) {
 			t.Errorf("got %s\nwant %s", got, want)
 		}
+	}
+}
+
+func TestModelWithoutTimersIsAskedForThem(t *testing.T) {
+	p := plantest.Plan(plantest.Text(specs.Starter), "faults=crash max-failover=60s")
+	got := takeoverOf(plantest.Must(verdict.Check(t.Context(), p)))
+	if !strings.HasPrefix(got, "incomplete the model has no timers") {
+		t.Errorf("got %s", got)
 	}
 }

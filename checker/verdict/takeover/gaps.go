@@ -47,6 +47,11 @@ func lacksVictim(crashes []step) *checker.Gap {
 	return modelGap("a rule for a crash does not say which client it strikes", "give "+places(crashes)+" exactly one client as a parameter")
 }
 
+func lacksTimers() *checker.Gap {
+	return modelGap("the model has no timers, so no takeover was checked",
+		"give its rules `--! delay [EARLIEST, LATEST]`; `lockcheck init --model - --from heartbeat` prints an example")
+}
+
 func unsearchable(cause error) *checker.Gap {
 	first, _, _ := strings.Cut(cause.Error(), "\n")
 	return modelGap("the search for a takeover does not work on this model: "+first,

@@ -129,6 +129,9 @@ func (r *Rival) Within(wait time.Duration) Takeover {
 		return Takeover{Gap: lack}
 	}
 	if err := r.prepare(); err != nil {
+		if !subject.HasTimers(r.check.Model) { // beside the observer's timers, its steps need their own
+			return Takeover{Gap: lacksTimers()}
+		}
 		return Takeover{Gap: unsearchable(err)}
 	}
 
