@@ -343,3 +343,29 @@
   checks:
     - {flags: --fencing --faults none}
     - {flags: --fencing --faults none --property mutual-exclusion, violates: mutual-exclusion}
+
+- name: the grant's reply is lost, and the client tries again
+  why: The client does not know of its grant, so it sends no heartbeat, and the row expires.
+  replace:
+    - - "  rule \"Crash\""
+      - |-
+        rule "LoseReply"  --! fault loss
+          runs(c, idle) & isundefined(holder) & version < TOP & !in_flight(c) ==>
+        begin holder := c; version := version + 1; note_grant(c); end;
+        rule "Crash"
+  checks:
+    - {flags: --fencing --faults loss}
+
+- name: the grant's reply is late, and the heartbeats wait for it
+  why: The first heartbeat can come 35 s after the grant, when the row has expired.
+  replace:
+    - ["idle, working", "idle, granted, working"]
+    - ["phase[c] := working;", "phase[c] := granted;"]
+    - ["begin return needs_lock(c);", "begin return needs_lock(c) & phase[c] != granted;"]
+    - - "  rule \"Work\""
+      - |-
+        rule "Reply"  --! line C6 delay [0, 25s]
+          runs(c, granted) ==> begin phase[c] := working; end;
+        rule "Work"
+  checks:
+    - {flags: --timing bounded --faults none, violates: no-stale-write}

@@ -803,3 +803,30 @@
     - ["(paused[c] | awaits_delayed(c) | ", "("]
   checks:
     - {flags: --faults pause, incomplete: true, says: "no fault led to the hazard"}
+
+- name: the grant's reply is lost, and the client tries again
+  why: The client does not know of its grant, so the lease expires and a retry succeeds.
+  replace:
+    - - "  rule \"Crash\""
+      - |-
+        rule "LoseReply"  --! fault loss
+          runs(c, idle) & isundefined(holder) & version < TOP & !in_flight(c) ==>
+        begin holder := c; version := version + 1; note_grant(c); end;
+        rule "Crash"
+  checks:
+    - {flags: --fencing --faults loss}
+
+- name: release with SELECT and then DELETE
+  why: The lease may end after the write, so between the two statements, and the DELETE then frees the next holder's row.
+  replace:
+    - ["writing, done", "writing, done, deleting"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "undefine holder; reset(c);"]
+    - ["phase[c] != done;", "phase[c] != done & phase[c] != deleting;"]
+    - ["runs(c, done) ==>", "runs(c, deleting) ==>"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Select"  --! line C6
+          runs(c, done) ==> begin if holds(c) then phase[c] := deleting; else reset(c); end; end;
+        rule "Release"
+  checks:
+    - {flags: --fencing --faults none, violates: grant-exclusion}
