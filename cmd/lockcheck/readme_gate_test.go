@@ -52,7 +52,7 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"a paused lease never expires", []string{"(paused[c] | ", "("}, 3, 1},
 		{"a pause never ends", []string{"    paused[c] ==>", "    false ==>"}, 3, 1},
 		{"a fenced read records no token", []string{"if READS = fenced then newest := token[c]; end;", ""}, 1, 1},
-		{"the lock gets stuck", []string{starterRelease + starterAssert, "reset(c);", " | !needs_lock(c) & !in_flight(c))", ")"}, 0, 1},
+		{"the lock gets stuck", []string{starterRelease + starterAssert, "reset(c);", " | !believes(c) & !in_flight(c))", ")"}, 0, 1},
 		{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, 0, 1},
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
 		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 1, 1},

@@ -25,7 +25,7 @@ const (
 
 	starterRelease = "if holds(c) then undefine holder; end;\n    reset(c);"
 	starterAssert  = ` assert "release-frees" !holds(c);`
-	starterExpiry  = "holds(c) & (paused[c] | awaits_delayed(c) | !needs_lock(c) & !in_flight(c))"
+	starterExpiry  = "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))"
 )
 
 var starterEdits = []starterEdit{

@@ -104,7 +104,7 @@ func TestEveryExpectationCoversFencedReads(t *testing.T) {
 
 func TestLesserHarmDoesNotHideAMistakeInTheModel(t *testing.T) {
 	const (
-		expiresAfterCrash = " | !needs_lock(c) & !in_flight(c))"
+		expiresAfterCrash = " | !believes(c) & !in_flight(c))"
 		sends             = "send(c); phase[c] := writing;"
 		checksAndWrites   = "if holds(c) then newest := token[c]; note_accept(stamp_of(c), data); end; phase[c] := done;"
 	)

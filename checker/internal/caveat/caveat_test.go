@@ -145,13 +145,13 @@ func TestFixFitsHowTheTimerIsWritten(t *testing.T) {
 }
 
 func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
-	m := edited(specs.HeartbeatStarter, "writing, done }", "writing, done, dead }", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
+	m := edited(specs.HeartbeatStarter, "working, ready,", "working, dead, ready,", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
 		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
 	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more", "call note_stop")
 }
 
 func TestClientThatHasNotStoppedInTheLockIsNoFalseAlarm(t *testing.T) {
-	crashed := edited(specs.HeartbeatStarter, "(needs_lock(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)")
+	crashed := edited(specs.HeartbeatStarter, "(believes(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)")
 	says(t, crashed, "faults=crash", "(unsafe)", "!false alarm")
 
 	failing := edited(specs.Starter, "    respond(c);", "    assert newest = 0; respond(c);")

@@ -74,6 +74,6 @@ func MissedExpiry(expires string) *plan.Target {
 			for d: client do if phase[d] = sleeping then phase[d] := idle; end; end;
 		end;`,
 		"line C5 delay [0, inf)", "line C5 delay [0, 0]",
-		"(TIMED | paused[c] | (needs_lock(c) ? !renews(c) : !in_flight(c)))", expires,
+		"(TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", expires,
 	)
 }

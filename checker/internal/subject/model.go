@@ -96,17 +96,6 @@ func Believes(m *syntax.Model) *syntax.Func { return observerOfClient(m, "believ
 // Holds returns the function that says whether the service regards a client as the holder, or nil.
 func Holds(m *syntax.Model) *syntax.Func { return observerOfClient(m, "holds") }
 
-// NeedsLock returns the function that says whether a client's job still needs the lock, or nil.
-// The starters have one of their own, because a job may begin before its client believes.
-func NeedsLock(m *syntax.Model) *syntax.Func {
-	for _, f := range m.Funcs {
-		if f.Name == "needs_lock" && len(f.Params) == 1 {
-			return f
-		}
-	}
-	return Believes(m)
-}
-
 func observerOfClient(m *syntax.Model, name string) *syntax.Func {
 	for _, f := range m.Funcs {
 		if f.Observe && f.Name == name && len(f.Params) == 1 {

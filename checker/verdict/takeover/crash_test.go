@@ -70,7 +70,7 @@ func releasesInTwo(clears string) edit {
 
 // learnsWithin lets a waiter hear of its grant some time later. Its heartbeats begin with the grant.
 func learnsWithin(time string) edit {
-	return slices.Concat(phases("granted"), edit{"phase[c] := working;", "phase[c] := granted;"},
+	return slices.Concat(phases("granted"), edit{"phase[c] := working;", "phase[c] := granted;", "begin return believes(c);", "begin return in_job(c);"},
 		rules(`rule "Learn"  --! line C6 delay [0, `+time+`]
 			runs(c, granted) ==> begin phase[c] := working; end;`))
 }
@@ -114,7 +114,7 @@ func claims(mayClaim string) edit {
 
 // resumes lets a restarted holder find its name in the row, and go on. grant may report that as a new grant.
 func resumes(grant string) edit {
-	return slices.Concat(edit{"return in_job(c) & (", "return (", "return in_job(c) & phase", "return phase[c] != idle & phase"}, rules(`rule "Recover"  --! line C6 delay [0, 1s]
+	return slices.Concat(edit{"return in_job(c) & acts_in", "return acts_in"}, rules(`rule "Recover"  --! line C6 delay [0, 1s]
 		runs(c, idle) & holds(c) ==> begin phase[c] := working; `+grant+` end;`),
 		edit{"runs(c, ready) &", "runs(c, ready) & in_job(c) &"})
 }

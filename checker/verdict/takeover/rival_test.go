@@ -92,7 +92,7 @@ func watches(more string) edit {
 			` restarts "Expire"(c)`, "",
 			"!paused[c] ==> begin end;", "!paused[c] ==> begin if holds(c) then clear view; end; end;",
 			"[TTL - SKEW, TTL + SKEW]", "[TTL, TTL]",
-			"holds(c) & (TIMED | paused[c] | (needs_lock(c) ? !renews(c) : !in_flight(c)))", "view[c] = current",
+			"holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", "view[c] = current",
 		}, onExpiry("view[c] := unchanged;"),
 		rules(`rule "Look"  --! delay [0, 2s]
 			runs(c, idle) & !isundefined(holder) & view[c] = outdated ==> begin view[c] := current; end;
@@ -103,7 +103,7 @@ func watches(more string) edit {
 func handsOver(notices, annotation string) edit {
 	return slices.Concat(phases("waiting"), variables("woken: array [client] of boolean;", "clear woken;"), onReset("woken[c] := false;"),
 		edit{
-			"begin return needs_lock(c);", "begin return in_job(c);",
+			"begin return believes(c);", "begin return in_job(c);",
 			"then undefine holder; end;", "then undefine holder; for d: client do woken[d] := phase[d] = waiting; end; end;",
 		},
 		rules(`rule "Wait"  --! role acquire delay [0, inf)
@@ -201,7 +201,7 @@ func TestTakeoverByARival(t *testing.T) {
 				true ==> begin if lapsed then undefine holder; lapsed := false; end; end;`)), unsafe, ""},
 		{"the restarted holder renews", slices.Concat(variables("down: array [client] of boolean;", "clear down;"),
 			acquiresIf("runs(c, idle) & !down[c] & isundefined(holder)"),
-			edit{"begin return needs_lock(c);", "begin return holds(c) & !down[c];", "!paused[c] ==> begin reset(c);", "!paused[c] ==> begin reset(c); down[c] := true;"},
+			edit{"begin return believes(c);", "begin return holds(c) & !down[c];", "!paused[c] ==> begin reset(c);", "!paused[c] ==> begin reset(c); down[c] := true;"},
 			rules(`rule "Boot" down[c] ==> begin down[c] := false; end;`)), unsafe, ""},
 		{"a waiter's attempt renews", rules(`ruleset d: client do rule "Retry"  --! delay [0, inf) restarts "Expire"(d)
 			runs(c, idle) & c != d & holds(d) ==> begin end; end;`), unsafe, ""},

@@ -28,7 +28,7 @@ func TestSlowestTakeover(t *testing.T) {
 	grantByReply := append([]string{
 		"idle, working,", "idle, granted, working,",
 		"phase[c] := working;\n    note_grant(c);", "phase[c] := granted;",
-		"begin return needs_lock(c);", "begin return needs_lock(c) | phase[c] = granted;",
+		"begin return believes(c);", "begin return believes(c) | phase[c] = granted;",
 	}, plantest.WithRules(`rule "Reply"  --! delay [0, inf)
 		runs(c, granted) ==> begin phase[c] := working; note_grant(c); end;`)...)
 	handsOver := append([]string{
@@ -45,7 +45,7 @@ func TestSlowestTakeover(t *testing.T) {
 		"  newest: token_t; ", "  dead: array [client] of boolean;\n  newest: token_t; ",
 		"clear paused;", "clear paused; clear dead;",
 		"phase[c] = at &", "phase[c] = at & !dead[c] &",
-		"begin return needs_lock(c); end;", "begin return needs_lock(c) & !dead[c]; end;",
+		"begin return believes(c); end;", "begin return believes(c) & !dead[c]; end;",
 		"!paused[c] ==> begin reset(c);", "!paused[c] ==> begin dead[c] := true;",
 	}
 	marks := plantest.ExpiryOnlyMarks()
@@ -99,7 +99,7 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the expiry is set later", plantest.ExpirySetLater(), "", late},
 		{"a waiter steals an expired row", steals, "", inTime},
 		{"the expiry has no upper bound", openExpiry, "", awaits + "Expire"},
-		{"the owner acquires again, and renews until it releases", slices.Concat(reentrant, []string{"begin return needs_lock(c);", "begin return in_job(c);"}), "", inTime},
+		{"the owner acquires again, and renews until it releases", slices.Concat(reentrant, []string{"begin return believes(c);", "begin return in_job(c);"}), "", inTime},
 		{"a slow sweep, and other steps without a bound", slices.Concat(marks, deletes("[0, 60s]"), requests), "", late},
 		{"a crash that is not followed hides no late run of another", slices.Concat(crashOfAll, slowExpiry), "", late},
 		{"a crash that is not followed", crashOfAll, "", open + "a rule for a crash"},
@@ -119,7 +119,7 @@ func TestSlowestTakeover(t *testing.T) {
 		{"the service may suspend the expiry", suspendsExpiry, "", awaits + "Compact"},
 		{"the crash has another parameter first", slices.Concat(plantest.ExpirySetLater(), crashWith("b: boolean; w: worker", "w")), "", late},
 		{"the crash has two clients", slices.Concat(plantest.ExpirySetLater(), crashWith("w: worker; d: client", "d")), "", late},
-		{"heartbeats go on until the release", []string{"begin return needs_lock(c);", "begin return in_job(c);"}, "", inTime},
+		{"heartbeats go on until the release", []string{"begin return believes(c);", "begin return in_job(c);"}, "", inTime},
 		{"a waiter need not wait for the sweep", slices.Concat(steals, deletes("[0, 60s]")), "", inTime},
 		{"an expiry without a bound precedes a prompt sweep", slices.Concat(marks, openExpiry, deletes("[0, 1s]")), "", awaits + "Expire"},
 		{"the sweep ends at the limit", slices.Concat(marks, deletes("[0, 8s]")), "", "at most 40s"},

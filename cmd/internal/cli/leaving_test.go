@@ -45,7 +45,7 @@ var leavesEarly = [][2]string{
 // sessionLock lets the starter's holder acquire again, and keep its lock for as long as its session lives.
 var sessionLock = [][2]string{
 	{"isundefined(holder) & version < TOP", "(isundefined(holder) | holds(c)) & version < TOP"},
-	{" | !needs_lock(c) & !in_flight(c)) ==>", ") ==>"},
+	{" | !believes(c) & !in_flight(c)) ==>", ") ==>"},
 }
 
 const leavingHint = "If a real client always goes on from that phase, correct the model."
@@ -360,7 +360,7 @@ func TestProofBlamesNoFaultForAHangThatNeedsNone(t *testing.T) {
 	if text := briefText(t, "prove", hangs, "--fencing", "--faults", "none"); !strings.HasPrefix(text, "SAFE") || strings.Contains(text, "can violate recoverable") {
 		t.Error(text)
 	}
-	neverExpires := editedFile(t, clitest.StarterFiles[0], [2]string{" | !needs_lock(c) & !in_flight(c)) ==>", ") ==>"})
+	neverExpires := editedFile(t, clitest.StarterFiles[0], [2]string{" | !believes(c) & !in_flight(c)) ==>", ") ==>"})
 	if text := briefText(t, "prove", neverExpires, "--fencing", "--faults", "none"); !strings.Contains(text, "a client crash can violate recoverable") {
 		t.Error(text)
 	}

@@ -106,7 +106,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		restarts = `restarts "Expire"(c)`
 		first    = "[0, inf) " // before that of Acquire
 		constant = "  TOP: 7;"
-		guard    = "(needs_lock(c) ? !renews(c) : !in_flight(c))"
+		guard    = "(believes(c) ? !renews(c) : !in_flight(c))"
 		skew     = "SKEW 2s"
 	)
 	for _, c := range [][3]string{

@@ -28,9 +28,9 @@ func TestFollowingAWarning(t *testing.T) {
 		file, edit, old string
 		want            editCheck
 	}{
-		{clitest.StarterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | awaits_delayed(c) | !needs_lock(c) & !in_flight(c))", editCheck{Limit: "8s"}},
-		{clitest.HeartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (needs_lock(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
-		{clitest.StarterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | awaits_delayed(c) | !needs_lock(c) & !in_flight(c))",
+		{clitest.StarterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))", editCheck{Limit: "8s"}},
+		{clitest.HeartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
+		{clitest.StarterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))",
 			editCheck{Flags: "--faults partition", Violates: "no-stale-write"}},
 		{clitest.HeartbeatFile, "add a partition to the condition of Heartbeat", "while renews(c)",
 			editCheck{Flags: "--faults partition=1 --timing bounded", Violates: "no-stale-write"}},

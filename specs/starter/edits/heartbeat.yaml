@@ -112,7 +112,7 @@
 - name: set no expiry time
   why: Only a release frees the row, so a crashed holder keeps it for ever.
   replace:
-    - ["holds(c) & (TIMED | paused[c] | (needs_lock(c) ? !renews(c) : !in_flight(c)))", "false"]
+    - ["holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", "false"]
   checks:
     - {flags: --faults none}
     - {flags: --faults crash, violates: recoverable}
@@ -175,7 +175,7 @@
 - name: add a partition to renews
   why: It can begin 10 s after a heartbeat and last 9 s, and the next attempt can come 10 s later, which is 1 s too late.
   replace:
-    - ["begin return needs_lock(c); end;", "begin return needs_lock(c) & !isolated[c]; end;"]
+    - ["begin return believes(c); end;", "begin return believes(c) & !isolated[c]; end;"]
     - ["  phase: array", "  isolated: array [client] of boolean;\n  phase: array"]
     - ["note_start();", "note_start(); clear isolated;"]
     - - "  rule \"Crash\""
@@ -361,7 +361,6 @@
   replace:
     - ["idle, working", "idle, granted, working"]
     - ["phase[c] := working;", "phase[c] := granted;"]
-    - ["begin return needs_lock(c);", "begin return needs_lock(c) & phase[c] != granted;"]
     - - "  rule \"Work\""
       - |-
         rule "Reply"  --! line C6 delay [0, 25s]

@@ -113,7 +113,7 @@
 - name: write twice
   why: The second write has the same token, which storage accepts until it has seen a higher one.
   replace:
-    - ["writing, done", "writing, between, done"]
+    - ["ready, writing", "ready, between, writing"]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
@@ -131,7 +131,7 @@
   why: Storage then rejects the second write of the current holder.
   replace:
     - ["t >= newest", "t > newest"]
-    - ["writing, done", "writing, between, done"]
+    - ["ready, writing", "ready, between, writing"]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
@@ -821,7 +821,6 @@
   replace:
     - ["writing, done", "writing, done, deleting"]
     - ["if holds(c) then undefine holder; end;\n    reset(c);", "undefine holder; reset(c);"]
-    - ["phase[c] != done;", "phase[c] != done & phase[c] != deleting;"]
     - ["runs(c, done) ==>", "runs(c, deleting) ==>"]
     - - "  rule \"Release\""
       - |-

@@ -277,29 +277,29 @@ func (g *graph) expiresDuring(x expiry, blocked site) bool {
 // that its lease never expires.
 type DeadEnd struct {
 	Step, Expiry *syntax.Rule
-	Works        *syntax.Func // by which the client counts as working
+	Believes     *syntax.Func
 }
 
-// deadEnds looks for a dead end for each expiry whose gate asks whether a client works. The usual
-// cause is a new final phase, such as "gave up", that the answer does not exclude.
+// deadEnds looks for a dead end for each expiry whose gate calls believes. The usual cause is a new
+// final phase, such as "gave up", that believes does not exclude.
 func (g *graph) deadEnds(expiries []expiry) (all []DeadEnd) {
-	works := subject.NeedsLock(g.model)
+	believes := subject.Believes(g.model)
 	for _, x := range expiries {
 		called := map[*syntax.Func]*access{}
 		newAccess(called).expr(x.gate)
-		if called[works] == nil {
+		if called[believes] == nil {
 			continue
 		}
-		if r := g.deadEnd(x, works); r != nil {
-			all = append(all, DeadEnd{Step: r, Expiry: x.rule, Works: works})
+		if r := g.deadEnd(x, believes); r != nil {
+			all = append(all, DeadEnd{Step: r, Expiry: x.rule, Believes: believes})
 		}
 	}
 	return all
 }
 
-// deadEnd returns a rule after which its client can make no progress but still counts as
-// working, while the expiry of its lease waits for a pause. It returns nil if the sample has none.
-func (g *graph) deadEnd(x expiry, works *syntax.Func) *syntax.Rule {
+// deadEnd returns a rule after which its client can make no progress but still believes that it has
+// the lock, while the expiry of its lease waits for a pause. It returns nil if the sample has none.
+func (g *graph) deadEnd(x expiry, believes *syntax.Func) *syntax.Rule {
 	for _, state := range g.visited {
 		for _, e := range g.edges[state] {
 			namesParty := len(e.args) > 0
@@ -311,7 +311,7 @@ func (g *graph) deadEnd(x expiry, works *syntax.Func) *syntax.Rule {
 			continues := slices.ContainsFunc(g.edgesFrom(last.state), func(next edge) bool {
 				return makesProgress(last.state, next) && sameParty(next.step, last.step)
 			})
-			if continues || !g.holdsOfParty(works, last) {
+			if continues || !g.holdsOfParty(believes, last) {
 				continue
 			}
 			if g.waitingForPause(x, last) != nil && !g.hasFailingStep(last) {
