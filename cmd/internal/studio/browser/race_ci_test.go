@@ -57,6 +57,7 @@ func TestFirstScreenShowsTheStatusAndThePause(t *testing.T) {
 func TestStepping(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)
+	b.verdict("unsafe") // before that, the run may be out of date, and its successor starts at its outcome
 	b.says(".position", "Step 15 of 15")
 	for _, s := range [][2]string{{kb.Home, "Step 0 "}, {" ", "Step 1 "}, {"j", "Step 2 "}, {kb.ArrowLeft, "Step 1 "}, {"v", "Step 15 "}} {
 		b.press(s[0])
