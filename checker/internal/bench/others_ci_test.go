@@ -57,3 +57,14 @@ func TestOthersMeasuresAnyFile(t *testing.T) {
 		}
 	}
 }
+
+// A default check ends soon after a deadlock. LEASE(3,4) is large enough to lose states to that.
+func TestOthersSearchesPastADeadlock(t *testing.T) {
+	args := []string{"--only", "engines", "--runs", "1", "--clients", "3", "--rounds", "4", "--protocols", ""}
+	table, err := exec.CommandContext(t.Context(), "./others", args...).CombinedOutput()
+	for _, row := range []string{"| lockcheck | 183,175 |", "| Rumur, exhaustive | 183,175 |"} {
+		if err != nil || !strings.Contains(string(table), row) {
+			t.Errorf("want %q, got error %v and\n%s", row, err, table)
+		}
+	}
+}
