@@ -40,6 +40,7 @@ func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
 }
 
 func TestLimitAddsNoWork(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, limit := range []int64{0, 3_000_000} {
 		req := request.Request{Params: map[string]string{"ttl": "10s"}, Limits: request.Limits{MaxStates: limit}}
 		_, states := completed(t, "zkqueue-fencing", req, advice.Details{})

@@ -6,9 +6,11 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 func TestThresholdMissesWhatACheckWouldFail(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for command, missed := range map[string]bool{
 		"redis --ttl 10s --job-time 20s":            true,
 		"redis --ttl 21s --job-time 20s":            false, // it lacks only headroom
@@ -25,6 +27,7 @@ func TestThresholdMissesWhatACheckWouldFail(t *testing.T) {
 }
 
 func TestThresholdRecommendsNoLeaseForTheDefaultJob(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for command, recommends := range map[string]bool{
 		"redis --pause 45s":               false,
 		"redis --max-failover 10s":        false,

@@ -10,9 +10,11 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 func TestQualifiers(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct {
 		name, faults string
 		timed        bool

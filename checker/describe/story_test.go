@@ -15,6 +15,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 func checkLibrary(t testing.TB, name string, options ...verify.Option) (*plan.Plan, *report.Report) {
@@ -105,6 +106,7 @@ invariant "one" exists c: client do at[c] != 2 end;`
 }
 
 func TestExampleIsTheSurvivedRace(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for name, guard := range map[string]string{"ttl-fencing": "fencing", "ttl-in-store": "--guard in-store", "k8s-lease-fencing": "fencing"} {
 		for _, options := range [][]verify.Option{{verify.Faults("pause")}, {verify.Timed(), verify.Faults("pause=1"), verify.Param("max-pause", "40s")}} {
 			p, r := checkLibrary(t, name, options...)

@@ -96,10 +96,11 @@ var starterEdits = []starterEdit{
 }
 
 func TestStarterGate(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
 	firstOfEachOutcome := effort.EveryNth(t, len(starterEdits), starterEdits, func(e starterEdit) string { return e.finds })
 	edits := effort.NamedRows(t, firstOfEachOutcome, func(e starterEdit) string { return e.name }, everyday...)
-	gateStarterEdits(t, effort.Size(" --faults pause", ""), edits)
+	gateStarterEdits(t, "", edits)
 }
 
 // With two faults the gate is quick enough for every edit.

@@ -48,6 +48,7 @@ func wantStory(t *testing.T, r *report.Report, parts ...string) {
 }
 
 func TestDefaultResultsTellTheLibrarysStory(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const headline = "UNSAFE an old holder can overwrite a newer holder's data "
 	for protocol, inGo := range map[string]*report.Report{
 		"ttl":     locktest.UnsafeModel(t, gomodels.TTL()),

@@ -11,10 +11,12 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/model/effort"
 )
 
 // Checks that configure the same model differ in what they state, so they must not share a result.
 func TestCacheKeepsWhatADefaultHides(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const (
 		queue = `protocol: zkqueue, faults: crash=1, expect: no-data-loss, params: {recheck: "no"`
 		lease = `protocol: ttl, pause: 25s, expect: safe, durations: {ttl: 30s`
@@ -39,6 +41,7 @@ func TestCacheKeepsWhatADefaultHides(t *testing.T) {
 }
 
 func TestTryDefaultsFinishesAVerdict(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	dir := t.TempDir()
 	for _, state := range []string{"cold", "warm"} {
 		for check, want := range map[string]string{

@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/model/effort"
 )
 
 func TestCheckOfASuiteMustUseOnlyItsOwnBounds(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct {
 		defaults, check string
 		passes          bool

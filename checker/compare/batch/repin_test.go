@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/model/effort"
 )
 
 const (
@@ -51,6 +52,7 @@ func expectGate(t *testing.T, when, want string, warnings int) {
 }
 
 func TestOnlyTheUserPinsADoubtAway(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for name, c := range map[string]struct{ code, changed string }{
 		"a lock without a lease": {oneLock + endless, oneLock + strings.Replace(endless, `"b"`, `"b", timeout=lease()`, 1)},
 		"a shorter renewal":      {renewing("1"), renewing("2")},
@@ -89,6 +91,7 @@ func expectNoPass(t *testing.T, when string) {
 }
 
 func TestPlaceThatOlderPinsLackOnlyWarns(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const setNX = "r.set(a, t, nx=True, ex=30)\n" // only the call shows that this is a lease
 	gate := strings.Replace(gateOfJobs, "redis-py", "redis", 1)
 	startGate(t, gate, setNX)

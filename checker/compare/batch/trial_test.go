@@ -186,7 +186,7 @@ func TestGateJudgesAChange(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if !strings.HasPrefix(name, "another") {
+			if name != "another environment" {
 				effort.SkipBelow(t, effort.Standard)
 			}
 			c.before.gated(t, c.checks)
@@ -214,6 +214,7 @@ func TestGateJudgesAChange(t *testing.T) {
 }
 
 func TestLockThatTheUserIgnores(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	someLocks.gated(t, ofLocks)
 	withMarker := func(lease string) string { return someLocks["a.py"] + lockIn("b", "b", lease) }
 	writeFile(t, "a.py", withMarker("2"))
@@ -245,6 +246,7 @@ func TestTrialsAreBounded(t *testing.T) {
 }
 
 func TestLockCallThatOnlyMoves(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	two := client + lockIn("a", "x", "60") + "    r.lock('y', timeout=60).acquire(sleep=1)\n"
 	ofTwoFiles := strings.Replace(ofLocks, "a.py", "[a.py, b.py]", 1)
 	ofTwoChecks := strings.Replace(ofLocks, "a.py", "'a.py#A'", 1) + strings.NewReplacer("name: a", "name: b", "a.py", "'a.py#B'").Replace(ofLocks)

@@ -131,6 +131,7 @@ func TestWrittenSuiteCoversFencedReads(t *testing.T) {
 
 // A stuck run has no times, and may need the rules with or without TIMED.
 func TestStuckRunOfATimedCheckReplaysAndIsDrawn(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for name, edits := range map[string][][2]string{"without TIMED": keepsFirstHolder, "with TIMED": {expiresOnlyInAJob}} {
 		t.Run(name, func(t *testing.T) {
 			model := editedFile(t, clitest.HeartbeatFile, edits...)

@@ -20,12 +20,13 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		figures = " --job-time 20s --pause 8s"
 		two     = "compare redis redisson --job-time 25s --pause 8s"
 	)
-	for _, c := range []struct {
+	type row struct {
 		command    string
-		level      effort.Level
 		exit       cli.Exit
 		has, lacks []string
-	}{
+	}
+	rows := []row{
+		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings than yours", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
 		{
 			command: "compare redis redlock etcd zookeeper --max-failover 60s" + figures, exit: cli.ExitUnsafe,
 			has: []string{
@@ -40,22 +41,21 @@ func TestChoiceAndItsFigures(t *testing.T) {
 			lacks: []string{"as expected"},
 		},
 		{
-			command: "compare redis redlock etcd zookeeper" + figures, level: effort.Standard, exit: cli.ExitUnsafe,
+			command: "compare redis redlock etcd zookeeper" + figures, exit: cli.ExitUnsafe,
 			has:   []string{"SAFE <10s UNSAFE SAFE <40s SAFE <24.5s", "zookeeper: checked with a job of any length"},
 			lacks: []string{"has no effect", "takeover"},
 		},
-		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings than yours", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
 		{command: two + " --max-failover 31s", exit: cli.ExitUnsafe, has: []string{"redis cannot meet them with any lease", "none found as it is", "give --renew"}},
 		{command: two + " --max-failover 31s --renew 10s --ttl 15s", exit: cli.ExitUnsafe, lacks: []string{"give --renew", "outlasts this lease"}},
 		{
-			command: "compare consul-go redis --job-time 5s --pause 12s --max-failover 30s", level: effort.Standard, exit: cli.ExitUnsafe,
+			command: "compare consul-go redis --job-time 5s --pause 12s --max-failover 30s", exit: cli.ExitUnsafe,
 			has: []string{"SAFE <15s", "consul-go: no lease allows a takeover within 30s"}, lacks: []string{"the pause safe", "give --renew"},
 		},
 		{
-			command: "compare consul-go redis --job-time 5s --pause 30s", level: effort.Standard, exit: cli.ExitUnsafe,
+			command: "compare consul-go redis --job-time 5s --pause 30s", exit: cli.ExitUnsafe,
 			has: []string{"none found --PX 45000", "no lease makes the pause safe", "A longer --LockDelay may cover the pause"},
 		},
-		{command: "check consul-go --job-time 5s --pause 30s --LockDelay 45s", level: effort.Standard},
+		{command: "check consul-go --job-time 5s --pause 30s --LockDelay 45s"},
 		{
 			command: "compare redis redisson --fencing --max-failover 8s" + figures, exit: cli.ExitUnsafe,
 			has: []string{"--PX 6000", "redis: The job outlasts this lease"}, lacks: []string{"redisson: The job outlasts"},
@@ -77,7 +77,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: "threshold k8s", has: []string{"THRESHOLD your lock is safe from a client pause under 13s if the leader stops at once"}},
 		{command: "check k8s --pause 12.9s", has: []string{"SAFE for one client pause of up to 12.9s, if the leader stops within 100ms"}},
 		{command: "check k8s --pause 5s --shutdown 1s", lacks: []string{"the leader stops"}},
-		{command: "threshold etcd --max-failover 60s" + figures, level: effort.Standard, exit: cli.ExitUnsafe, has: []string{"--ttl 49s (now 60s)"}},
+		{command: "threshold etcd --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--ttl 49s (now 60s)"}},
 		{command: "threshold redis --ttl 90s --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--PX 50000 (now 90000)"}},
 		{command: "threshold redis --ttl 90s --max-failover 36s" + figures, exit: cli.ExitUnsafe, has: []string{"--PX 36000 (now 90000)"}}, // only one margin fits
 		{
@@ -91,9 +91,10 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: "check object-store --takeover 30s", exit: cli.ExitUsage, lacks: []string{"--max-failover"}},
 		{command: "check ttl-fencing --faults pause", has: []string{"act as holder: a payment or email can happen twice"}},
 		{command: "list payment", has: []string{"Make it idempotent"}},
-	} {
+	}
+	exit := func(c row) cli.Exit { return c.exit }
+	for _, c := range effort.SampleRows(t, 9, rows, exit) {
 		t.Run(c.command, func(t *testing.T) {
-			effort.SkipBelow(t, c.level)
 			got := runLine(t, c.command)
 			if got.Exit != c.exit {
 				t.Errorf("exit status %d, want %d", got.Exit, c.exit)
@@ -121,6 +122,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 }
 
 func TestChoiceSaysWhatAnOfferLeavesUnchecked(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	command := "compare " + clitest.HeartbeatFile + " redisson --pause 19s"
 	expectExit(t, command, cli.ExitUnsafe, "Both can meet your requirements")
 	expectExit(t, command+" --job-time 20s", cli.ExitUnsafe, "is not fully checked with those")
@@ -129,6 +131,7 @@ func TestChoiceSaysWhatAnOfferLeavesUnchecked(t *testing.T) {
 
 // A table for people tries more than the exit status needs, and none of that may reach a program.
 func TestChoiceLeavesOtherFormatsAlone(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const command = "compare redis redisson --pause 25s"
 	file := filepath.Join(t.TempDir(), "table.csv")
 	beside := clitest.Run(t, append(strings.Fields(command), "--report", "csv="+file)...)
@@ -154,10 +157,11 @@ func cellsOfChoice(markdown string) map[string][]string {
 }
 
 func TestChoiceAgreesWithCheck(t *testing.T) {
-	locks := effort.Size([]string{"redis", "redisson", "k8s", "bullmq", "shedlock-jdbc"}, []string{"redis", "redisson", "k8s", "bullmq", "shedlock-jdbc", "dynamodb", "etcd-go", "curator"})
+	effort.SkipBelow(t, effort.Standard)
+	locks := []string{"redis", "redisson", "k8s", "bullmq", "shedlock-jdbc", "dynamodb", "etcd-go", "curator"}
 	random := rand.New(rand.NewPCG(1, 2))
 	offers := 0
-	for range effort.Size(3, 6, 12) {
+	for range effort.Size(0, 6, 12) {
 		order := random.Perm(len(locks))
 		pair := []string{locks[order[0]], locks[order[1]]}
 		job := fmt.Sprintf(" --job-time %ds", 1+random.IntN(30))

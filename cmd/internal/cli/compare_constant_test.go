@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // A failover grants this lock twice. Its other invariants could fail, but hold.
@@ -22,6 +23,7 @@ invariant "balance-is-right" !wrong;
 `
 
 func TestGatesAndConstantInvariants(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	t.Chdir(t.TempDir())
 	write := func(name, text string) {
 		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {

@@ -75,6 +75,7 @@ func gateSeeds(t *testing.T) (seeds []uint64) {
 }
 
 func TestRandomGatesAgreeWithCheck(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	t.Chdir(t.TempDir())
 	clitest.Run(t, "init", "--model", "row.murphi")
 	clitest.Run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")

@@ -252,6 +252,7 @@ func TestUndecidedAdviceHasACommandThatRuns(t *testing.T) {
 }
 
 func TestLogBeginsLikeTheTerminal(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, model := range []string{"ttl", lockWithBug(t, "two_step_release")} {
 		brief, _, _ := strings.Cut(clitest.Shared(t, "check", model, "--brief").Out, "More  ")
 		log := clitest.Shared(t, "check", model).Out

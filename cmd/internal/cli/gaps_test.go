@@ -78,6 +78,7 @@ func followed(t *testing.T, args []string, why, fix string) []string {
 }
 
 func TestFollowingAGapGivesAVerdict(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	requests := [][]string{
 		strings.Fields("check redis --pause 5s --clients 1"),
 		strings.Fields("check redis --faults crash --max-delay 5s"),
@@ -109,12 +110,11 @@ func TestFollowingAGapGivesAVerdict(t *testing.T) {
 var commandToPass = regexp.MustCompile(`(?m)^(?:Verify|Try it|Confirm) +lockcheck (.*)`)
 
 func TestPrintedCommandsHaveNoGap(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	requests := [][]string{
 		strings.Fields("check redis --pause 45s --max-delay 3s"),
 		strings.Fields("check redis --pause 5s --faults failover=1"),
-	}
-	if effort.Includes(t, effort.Standard) {
-		requests = append(requests, strings.Fields("threshold redis --pause 45s --job-time 1s --max-jump 1s"))
+		strings.Fields("threshold redis --pause 45s --job-time 1s --max-jump 1s"),
 	}
 	for _, args := range append(requests, drawNaturalRequests(effort.Size(0, 4, 24, 400))...) {
 		got := clitest.Run(t, append(slices.Clip(args), "--brief")...)
@@ -155,6 +155,7 @@ func TestSafeEntriesAndNewSuitesPass(t *testing.T) {
 }
 
 func TestInitAsksForTheJobTimeWhereItMatters(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	t.Chdir(t.TempDir())
 	for _, c := range []struct {
 		args string

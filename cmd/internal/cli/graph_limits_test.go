@@ -31,6 +31,7 @@ func everyProgressLine(command string) string {
 }
 
 func TestPicturesSearchOnlyForWhatTheyDraw(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for command, want := range map[string][]string{
 		"graph ttl --pause 45s":                  {"margin"},
 		"graph ttl --pause 45s --format mermaid": nil,
@@ -55,6 +56,7 @@ func TestTooManyStatesAreRefusedBeforeTheCheck(t *testing.T) {
 }
 
 func TestProgressSaysWhetherLevelsGrow(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, flags := range []string{"", " --pause 45s"} {
 		if got := everyProgressLine("check ttl-fencing --json" + flags); !regexp.MustCompile(`(?s)levels still grow.*levels shrink`).MatchString(got) {
 			t.Error(got)

@@ -1,7 +1,6 @@
 package cli_test
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 )
 
 func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const expectation = "--expect no-data-loss"
 	type row struct {
 		args    string
@@ -27,8 +27,7 @@ func TestJobOfInitLooksAtAThirdClient(t *testing.T) {
 		{"ttl,zkqueue --faults pause", false, "The gate searches 2 clients", cli.ExitOK},
 		{"ttl,zkqueue --faults pause --expect unsafe", false, "The gate searches 2 clients", cli.ExitOK},
 	}
-	outcome := func(c row) string { return fmt.Sprint(c.expects, c.gate) }
-	for _, c := range effort.SampleRows(t, len(rows), rows, outcome) {
+	for _, c := range rows {
 		t.Run(c.args, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			got := clitest.Run(t, strings.Fields("init "+c.args)...)

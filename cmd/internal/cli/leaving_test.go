@@ -51,6 +51,7 @@ var sessionLock = [][2]string{
 const leavingHint = "If a real client always goes on from that phase, correct the model."
 
 func TestNextJobHidesNoStuckLock(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct {
 		name  string
 		edits [][2]string
@@ -241,6 +242,7 @@ func TestOldCopyLetsAClientThatHasLeftFinishWhatItOwes(t *testing.T) {
 }
 
 func TestEveryShortModelLetsAClientAcquireFromAnotherPhase(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, file := range clitest.StarterFiles {
 		rests := editedFile(t, file,
 			[2]string{"enum { idle, ", "enum { idle, resting, "},

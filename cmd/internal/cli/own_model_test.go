@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 const untimedModel = `--! protocol mine "Mine"
@@ -19,6 +20,7 @@ rule "Fail"  --! fault pause
 `
 
 func TestGateWithoutACellOfTheModelIsRefused(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const why = "it has no durations"
 	const locks, baseline = "mine.murphi,redis", "baseline.json"
 	t.Chdir(t.TempDir())

@@ -77,6 +77,7 @@ func TestVerdictIsRepeatedOnlyIfItScrollsAway(t *testing.T) {
 }
 
 func TestDumbTerminalGetsPlainProgress(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, command := range []string{"check ttl-fencing --faults pause", "compare ttl ttl-fencing --faults pause"} {
 		for term, wantEscapes := range map[string]bool{"dumb": false, "xterm": true} {
 			var stderr bytes.Buffer

@@ -42,6 +42,7 @@ func checkWith(t *testing.T, file, flags string) *clitest.Result {
 }
 
 func TestStaleReadsShareANumber(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	starter := clitest.StarterFiles[0]
 	private := withPrivateObserver(t, starter)
 	for flags, wantFewer := range map[string]bool{
@@ -85,6 +86,7 @@ func TestLostUpdateNamesTheWriteThatItOverwrote(t *testing.T) {
 }
 
 func TestModelThatComparesStampsIsSafe(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	edited := editedFile(t, clitest.StarterFiles[0],
 		[2]string{"  paused: array", "  copy: array [client] of write_t;  --! history\n  paused: array"},
 		[2]string{"clear paused;", "clear paused; clear copy;"},

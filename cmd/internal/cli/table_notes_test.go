@@ -120,6 +120,7 @@ func drawTable(t *testing.T, seed uint64) drawnTable {
 }
 
 func TestCellHasTheSameNotesEverywhere(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	tables := []drawnTable{{[]string{"ttl-fencing", "ttl"}, []string{"reap", "crash"}}}
 	for seed := range effort.Size(0, 2, 2, 20) {
 		tables = append(tables, drawTable(t, uint64(seed)))

@@ -32,6 +32,7 @@ func requireOrder(t *testing.T, output string, parts ...string) {
 }
 
 func TestTableEndsWithItsVerdictInATerminal(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const table = "compare ttl ttl-fencing --faults pause,duplicate"
 	terminal := onTerminal(t, table)
 	requireOrder(t, terminal, "Assumes", "^1  the model", "repeats  unsafe", "what happens", "repeats^1", "In these checks", "notes above", "See why")

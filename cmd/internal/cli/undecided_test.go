@@ -35,6 +35,7 @@ func TestInterruptedTimedSearchIsIncomplete(t *testing.T) {
 }
 
 func TestUndecidedTableIsNeitherPassedNorStored(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := filepath.Join(t.TempDir(), "baseline.json")
 	gate := append(strings.Fields("compare "+away), "--baseline", file)
 	got, _ := cut{search: 2}.run(t, append(gate, "--update-baseline"), "")
@@ -90,18 +91,15 @@ func TestFencingDoesNotExcuseALeaseShorterThanTheLatency(t *testing.T) {
 }
 
 func TestUndecidedHarmLooksUndecided(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const table = "compare zkqueue-fencing --faults duplicate,pause --max-states 3000"
 	checkCases(t,
 		timingCase{table, cli.ExitIncomplete, "whether it can also overwrite data was not decided", ""},
 		timingCase{table + " --expect any", cli.ExitOK, "repeats or worse", "FAILED"},
 		timingCase{table + " --expect no-data-loss", cli.ExitIncomplete, "may also lose data", ""},
+		timingCase{table + " --format md", cli.ExitIncomplete, "❔ **repeats or worse**", ""},
+		timingCase{table + " --format json", cli.ExitIncomplete, "may also lose data", ""},
 	)
-	if effort.Includes(t, effort.Standard) {
-		checkCases(t,
-			timingCase{table + " --format md", cli.ExitIncomplete, "❔ **repeats or worse**", ""},
-			timingCase{table + " --format json", cli.ExitIncomplete, "may also lose data", ""},
-		)
-	}
 }
 
 func TestSizeIsNoPartOfAFix(t *testing.T) {
@@ -126,6 +124,7 @@ func TestFaultWithoutBudgetIsVacuous(t *testing.T) {
 }
 
 func TestLatencyMakesAMissingWriteTimeoutMatter(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const gate = "compare ttl-fencing row-lease --faults none --timing bounded --job-time 1s --write-timeout 1s --expect safe"
 	checkCases(t,
 		timingCase{gate + " --travel 2s", cli.ExitIncomplete, "--write-timeout 1s is not modelled", ""},
@@ -140,6 +139,7 @@ func TestFixKeepsTheImpliedCheck(t *testing.T) {
 
 // --work bounds a client's steps. A token that comes with the grant takes none of them.
 func TestSlowWorkDelaysOnlyATokenThatIsTakenLater(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const slow = " --fencing --token snowflake --ticks short --work 100s --faults none --timing bounded --quiet"
 	checkCases(t,
 		timingCase{"check redisson" + slow, cli.ExitOK, "", ""},
@@ -172,6 +172,7 @@ func TestExplainHoldsEachSetOfFaultsToTheDurations(t *testing.T) {
 }
 
 func TestSuiteHoldsAnExpectedPropertyToTheDurations(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const suite = `version: 1
 checks:
 - name: a
@@ -191,6 +192,7 @@ checks:
 
 // The edited storage checks its token only in an untimed run, so being fenced proves nothing.
 func TestFencedModelIsPromisedNothingThatItsDefaultsBreak(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.HeartbeatFile,
 		[2]string{"MAX_PAUSE 8s", "MAX_PAUSE 60s"},
 		[2]string{"GUARD = none |", "GUARD = none | TIMED |"},

@@ -54,6 +54,7 @@ func lineOf(t *testing.T, file, rule string) int {
 
 // A second check of the lock looks safe if the pause lists its phases.
 func TestWarnsOfAStepThatNoPausePrecedes(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.TextbookFile("ttl"), append(readEdits(t, clitest.TextbookFile("ttl"))[0].Replace,
 		[2]string{"runs(c, phase[c]) ==> begin status[c] := paused;", "runs(c, working) | runs(c, done) ==> begin status[c] := paused;"})...)
 	r := resultOf(t, "check", file, "--faults", "pause")

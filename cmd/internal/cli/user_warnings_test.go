@@ -128,6 +128,7 @@ func TestExplainWarnsOfItsSafeFaults(t *testing.T) {
 }
 
 func TestRestrictionOfAUsersModel(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	file := editedFile(t, clitest.HeartbeatFile, [2]string{"--! repair", `--! restricted clients=3 "three only" concerns crash
 		--! restricted-untimed "without timers"
 		--! repair`})
@@ -170,6 +171,7 @@ func TestRunTimeErrorClaimsNothing(t *testing.T) {
 
 // Figures have no counterexample that would show the error, and must not blame the durations.
 func TestFiguresNameARunTimeError(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	always := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "rewrite Acquire and leave out note_grant").Replace...)
 	afterExpiry := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;", "if holder = c then undefine holder; end;"})
 	for file, want := range map[string]struct{ answer, detail string }{

@@ -25,6 +25,7 @@ var missedWakeUp = [][2]string{
 }
 
 func TestLeavingRevealsAMissedWakeUpAndIsNoFault(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	edited := editedFile(t, clitest.StarterFiles[0], missedWakeUp...)
 	text := briefText(t, "check", edited, "--fencing", "--faults", "none")
 	for _, want := range []string{"UNSAFE", "This happens without any fault.", "B is stuck", "A has no more work and leaves"} {
@@ -137,6 +138,7 @@ func TestSayRefusesABadChoiceOfWords(t *testing.T) {
 }
 
 func TestCrashDoesNotBringBackAClientThatHasLeft(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, file := range clitest.StarterFiles {
 		const staysIdle = "forall c: client do has_left(c) -> phase[c] = idle & !waits_or_works(c) end"
 		clitest.ExpectViolation(t, []string{file, "--faults", "crash", "--invariant", staysIdle, "--property", "grant-exclusion"}, "")
@@ -145,6 +147,7 @@ func TestCrashDoesNotBringBackAClientThatHasLeft(t *testing.T) {
 }
 
 func TestUpgradeNotesLetTheClientsOfAnOldCopyLeave(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	notes, err := os.ReadFile("../../../docs/reference/upgrading.md")
 	if err != nil {
 		t.Fatal(err)

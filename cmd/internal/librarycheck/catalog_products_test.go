@@ -65,6 +65,7 @@ func TestProductDefaults(t *testing.T) {
 
 // TestShedLockDeletesBlindly also shows that a flag overrides a product's value.
 func TestShedLockDeletesBlindly(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	args := strings.Fields("shedlock-redis --guard reject-lower --faults pause=1")
 	if v := clitest.Check(t, args...); !slices.Contains(v.Violated(), "no-wrong-release") {
 		t.Errorf("without safeUpdate: violated %q", v.Violated())

@@ -42,7 +42,7 @@ func measured(v *clitest.Result, row specs.Expect) specs.Expect {
 var dues int
 
 // largestCatalogueRow is a number of states.
-func largestCatalogueRow() int64 { return effort.Size[int64](3_000, 3_000, 10_000, 1<<40) }
+func largestCatalogueRow() int64 { return effort.Size[int64](1_000, 3_000, 10_000, 1<<40) }
 
 // due reports whether a check with so many states is due: one with very many
 // waits for a higher level, and short tests look at a sample.
@@ -65,7 +65,7 @@ func TestCatalogue(t *testing.T) {
 	name := func(e specs.Measured) string { return e.Name }
 	whole := effort.NamedRows(t, entries, name, "ttl", "row-lease")
 	verdict := func(e specs.Measured) string { return e.Verdict }
-	for _, e := range effort.SampleRows(t, 18, entries, verdict) {
+	for _, e := range effort.SampleRows(t, 30, entries, verdict) {
 		everyRow := slices.ContainsFunc(whole, func(w specs.Measured) bool { return w.Name == e.Name })
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {
@@ -239,6 +239,7 @@ func TestRaceAndItsCure(t *testing.T) {
 
 // TestWorkersGiveTheSameBytes compares whole results.
 func TestWorkersGiveTheSameBytes(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, args := range []string{
 		"ttl", "ttl-watchdog --faults loss,renewal-stops",
 		"lease --clients 3 --rounds 2 --guard none --symmetry off --ranks off",

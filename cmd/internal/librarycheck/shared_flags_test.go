@@ -194,6 +194,7 @@ func TestOwnDurationsOverturnAnUntimedSafe(t *testing.T) {
 }
 
 func TestStorageThatAcceptsNoWriteIsVacuous(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	// With no-wrong-refusal, the result would be UNSAFE.
 	withoutRefusals := strings.Replace(specs.Starter, "note_reject(sent[c].stamp);", "", 1)
 	for comparison, want := range map[string]cli.Exit{">= newest": 0, "<= newest": cli.ExitIncomplete} {

@@ -53,6 +53,7 @@ func TestTextbookAgreesWithTheLibrary(t *testing.T) {
 
 // A crash between SETNX and EXPIRE leaves a key that never expires.
 func TestTextbookSeparateExpiry(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for flags, violated := range map[string]string{
 		"--expiry separate --faults crash": "recoverable",
 		"--expiry separate --faults none":  "",

@@ -153,6 +153,7 @@ func TestBars(t *testing.T) {
 
 // Where there is little room, a bar has its last label.
 func TestShortestLabelOfALeaseHasItsWholeLength(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for command, want := range map[string][]string{
 		"ttl pause=45s":                 {"30s"},
 		"ttl delay=3s write-timeout=1s": {"1s of 30s"},

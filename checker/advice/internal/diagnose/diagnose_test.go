@@ -259,6 +259,7 @@ func TestDiagnoseRespectsFailOnAndTime(t *testing.T) {
 }
 
 func TestRejectionBesideADefaultAsksForTheOtherValues(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for text, want := range map[string][]string{
 		"retryPeriod: 20s":                     {"lease-duration", "renew-deadline"},
 		"retryPeriod: 20s\nrenewDeadline: 10s": nil,

@@ -7,11 +7,13 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/model/effort"
 )
 
 func TestOtherRepair(t *testing.T) {
 	const versionCheck = " --guard compare-version --workload rmw"
-	for _, c := range []struct{ lock, flags, want string }{
+	type row struct{ lock, flags, want string }
+	rows := []row{
 		{"redis", "faults=failover", "redis" + versionCheck + " --faults failover"},
 		{"redis", "guard=reject-lower faults=failover", "redis" + versionCheck + " --faults failover"},
 		{"redis", "ttl=30s pause=45s", "redis --guard compare-version --ttl 30s --workload rmw --pause 45s"},
@@ -27,7 +29,9 @@ func TestOtherRepair(t *testing.T) {
 		{"redis", "property=grant-exclusion faults=failover", ""},
 		{"redis", "workload=rmw faults=pause", "redis" + versionCheck + " --faults pause"},
 		{"liquibase", "faults=reap", ""}, // its users cannot change the guard
-	} {
+	}
+	offers := func(c row) bool { return c.want != "" }
+	for _, c := range effort.SampleRows(t, 4, rows, offers) {
 		t.Run(c.lock+" "+c.flags, func(t *testing.T) {
 			p := plantest.Plan(plantest.Library(c.lock), c.flags)
 			p.Request.ShortAdvice = true

@@ -169,6 +169,7 @@ func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
 }
 
 func TestWhenTheVersionCheckIsOffered(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	const versionCheck = "--guard compare-version"
 	type row struct{ name, lock, flags, want string }
 	rows := []row{
@@ -180,8 +181,7 @@ func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 		{"the user forbids any stale write", "redis", "workload=rmw faults=failover=1 property=no-stale-write", "none"},
 		{"both holders run the same job", "bullmq", "workload=rmw faults=failover=1", "none"},
 	}
-	fix := func(r row) string { return r.want }
-	for _, c := range effort.SampleRows(t, 4, rows, fix) {
+	for _, c := range rows {
 		t.Run(c.name, func(t *testing.T) {
 			r := advise(t, plantest.Library(c.lock), c.flags)
 			plantest.Equal(t, "fix", fixOf(r), c.want)

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/model/effort"
 	"lockcheck/out"
 )
 
 func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for pause, want := range map[string]string{"5s": "outside this check, a second pause can overwrite data (and ", "15s": "All it takes is a client pause."} {
 		e, req := &Engine{}, &CheckRequest{Setup: ttl("10s", pause, "none"), Timing: "bounded", Explain: true}
 		c, err := e.check(t.Context(), req, func(any) {})
@@ -105,6 +107,7 @@ func TestAnInspectionHasAJobTimeOnlyWhereCheckAssumesOne(t *testing.T) {
 }
 
 func TestAPauseThatIsShorterThanTheLeaseHasAReason(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ protocol, params, want string }{
 		{"zookeeper", "session-timeout=10s max-pause=8s", "A's pause is shorter than the lease of 10 s, but it begins just before a renewal, with only 8 s left."},
 		{"ttl", "ttl=10s max-pause=8s job-time=5s", "but it begins late in the job"},
