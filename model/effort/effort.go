@@ -26,7 +26,7 @@ type Level int
 // The levels.
 const (
 	Quick      Level = iota // a sample; the default
-	Standard                // every test that takes about a second or less
+	Standard                // every test that takes less than a few seconds
 	Extended                // the slow tests, and most rows of tables
 	Exhaustive              // the largest rows and sweeps
 )

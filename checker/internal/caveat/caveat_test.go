@@ -146,7 +146,7 @@ func TestFixFitsHowTheTimerIsWritten(t *testing.T) {
 
 func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
 	m := edited(specs.HeartbeatStarter, "working, ready,", "working, dead, ready,", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
-		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
+		"at = ready", "at = ready | at = dead", "renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
 	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more", "call note_stop")
 }
 

@@ -33,6 +33,7 @@ func WithRules(rules string) []string {
 func ExpirySetLater() []string {
 	return []string{
 		"idle, working,", "idle, inserted, working,",
+		"at = done", "at = done | at = inserted",
 		"  version: token_t; ", "  expires: boolean;\n  version: token_t; ",
 		"undefine holder; version := 0;", "undefine holder; expires := false; version := 0;",
 		"phase[c] := working;", "phase[c] := inserted; expires := false;",

@@ -60,7 +60,7 @@ func reserves(lasts string) edit {
 
 // releasesInTwo leaves a mark between the two requests of a release, which the service clears after some time.
 func releasesInTwo(clears string) edit {
-	return slices.Concat(phases("unmarking"), variables("marked: boolean;", "marked := false;"),
+	return slices.Concat(phaseOfJob("unmarking"), variables("marked: boolean;", "marked := false;"),
 		acquiresIf("runs(c, idle) & isundefined(holder) & !marked"), onRelease("marked := true; note_expiry(c); phase[c] := unmarking; return;"),
 		rules(`rule "Unmark"  --! line C6 delay [0, 1s]
 			runs(c, unmarking) ==> begin marked := false; reset(c); end;`),
@@ -70,7 +70,7 @@ func releasesInTwo(clears string) edit {
 
 // learnsWithin lets a waiter hear of its grant some time later. Its heartbeats begin with the grant.
 func learnsWithin(time string) edit {
-	return slices.Concat(phases("granted"), edit{"phase[c] := working;", "phase[c] := granted;", "begin return believes(c);", "begin return in_job(c);"},
+	return slices.Concat(phaseOfJob("granted"), edit{"phase[c] := working;", "phase[c] := granted;", "begin return believes(c);", "begin return in_job(c);"},
 		rules(`rule "Learn"  --! line C6 delay [0, `+time+`]
 			runs(c, granted) ==> begin phase[c] := working; end;`))
 }
@@ -114,7 +114,7 @@ func claims(mayClaim string) edit {
 
 // resumes lets a restarted holder find its name in the row, and go on. grant may report that as a new grant.
 func resumes(grant string) edit {
-	return slices.Concat(edit{"return in_job(c) & acts_in", "return acts_in"}, rules(`rule "Recover"  --! line C6 delay [0, 1s]
+	return slices.Concat(edit{"return in_job(c) & holder_phase", "return holder_phase"}, rules(`rule "Recover"  --! line C6 delay [0, 1s]
 		runs(c, idle) & holds(c) ==> begin phase[c] := working; `+grant+` end;`),
 		edit{"runs(c, ready) &", "runs(c, ready) & in_job(c) &"})
 }

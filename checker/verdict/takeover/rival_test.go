@@ -21,6 +21,11 @@ type edit = []string
 
 func phases(names string) edit { return edit{"idle, working,", "idle, " + names + ", working,"} }
 
+// phaseOfJob adds a phase in which a client has its grant, but does not act as the holder.
+func phaseOfJob(name string) edit {
+	return append(phases(name), "at = done", "at = done | at = "+name)
+}
+
 func variables(declarations, start string) edit {
 	return edit{"  paused: array", declarations + "\n  paused: array", "clear sent;", "clear sent; " + start}
 }
@@ -101,7 +106,7 @@ func watches(more string) edit {
 
 // handsOver grants the row to a waiter, which notices that if a condition holds.
 func handsOver(notices, annotation string) edit {
-	return slices.Concat(phases("waiting"), variables("woken: array [client] of boolean;", "clear woken;"), onReset("woken[c] := false;"),
+	return slices.Concat(phaseOfJob("waiting"), variables("woken: array [client] of boolean;", "clear woken;"), onReset("woken[c] := false;"),
 		edit{
 			"begin return believes(c);", "begin return in_job(c);",
 			"then undefine holder; end;", "then undefine holder; for d: client do woken[d] := phase[d] = waiting; end; end;",

@@ -16,6 +16,7 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
+    - ["at = ready", "at = ready | at = checked"]
     - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
@@ -242,6 +243,7 @@
   why: The client never ends its job, so the UNSAFE must say what to change.
   replace:
     - ["writing, done", "writing, done, gone"]
+    - ["at = done", "at = done | at = gone"]
     - ["if holds(c) then undefine holder; end;\n    reset(c); assert \"release-frees\" !holds(c);", "phase[c] := gone;"]
   checks:
     - {flags: --faults none, violates: recoverable, warns: Release}
@@ -360,6 +362,7 @@
   why: The first heartbeat can come 35 s after the grant, when the row has expired.
   replace:
     - ["idle, working", "idle, granted, working"]
+    - ["at = done", "at = done | at = granted"]
     - ["phase[c] := working;", "phase[c] := granted;"]
     - - "  rule \"Work\""
       - |-
@@ -368,3 +371,26 @@
         rule "Work"
   checks:
     - {flags: --timing bounded --faults none, violates: no-stale-write}
+
+- name: send an email after the write, with no heartbeat by then
+  why: The client still acts as the holder, wherever the phase is declared, and the row expires meanwhile.
+  replace:
+    - &notifying ["writing, done", "writing, notifying, done"]
+    - &afterWrite ["then phase[c] := done; end;", "then phase[c] := notifying; end;"]
+    - &notify
+      - "  rule \"Release\""
+      - |-
+        rule "Notify"  --! line C6 delay [0, 60s]
+          runs(c, notifying) ==> begin phase[c] := done; end;
+        rule "Release"
+    - ["at = ready", "at = ready | at = notifying"]
+    - ["begin return believes(c); end;", "begin return believes(c) & phase[c] != notifying; end;"]
+  checks:
+    - {flags: --timing bounded --faults none --property mutual-exclusion, violates: mutual-exclusion}
+
+- name: add a phase to the job, and list it nowhere
+  why: Either guess about the phase could hide a race, so no check may pass.
+  replace: [*notifying, *afterWrite, *notify]
+  checks:
+    - {flags: --timing bounded --faults none --property mutual-exclusion, violates: no-run-time-error}
+    - {flags: --fencing --faults none, violates: no-run-time-error}

@@ -5,6 +5,7 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
+    - ["at = ready", "at = ready | at = checked"]
     - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
@@ -113,7 +114,8 @@
 - name: write twice
   why: The second write has the same token, which storage accepts until it has seen a higher one.
   replace:
-    - ["ready, writing", "ready, between, writing"]
+    - ["writing, done", "writing, between, done"]
+    - ["at = ready", "at = ready | at = between"]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
@@ -131,7 +133,8 @@
   why: Storage then rejects the second write of the current holder.
   replace:
     - ["t >= newest", "t > newest"]
-    - ["ready, writing", "ready, between, writing"]
+    - ["writing, done", "writing, between, done"]
+    - ["at = ready", "at = ready | at = between"]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
@@ -354,6 +357,7 @@
   why: A real client can pause between its check and the upload. The test must see that, although the upload repeats the last token.
   replace:
     - ["writing, done }", "writing, done, uploading }"]
+    - ["at = ready", "at = ready | at = uploading"]
     - ["then phase[c] := done; end;", "then phase[c] := uploading; end;"]
     - ["  rule \"Release\"", "  rule \"Upload\" runs(c, uploading) ==> begin if holds(c) then newest := token[c]; note_accept(stamp_of(c), data); end; phase[c] := done; end;\n  rule \"Release\""]
   checks:
@@ -372,6 +376,7 @@
   why: An old holder can overwrite the cache, which the invariant does not see. The rule has no role that marks it as a write.
   replace:
     - ["writing, done }", "writing, done, caching }"]
+    - ["at = ready", "at = ready | at = caching"]
     - ["  phase: array", "  cache: token_t; --! owner storage\n  phase: array"]
     - ["note_start();", "note_start(); cache := 0;"]
     - ["then phase[c] := done; end;", "then phase[c] := caching; end;"]
@@ -588,6 +593,7 @@
   why: The lease can expire before the client knows of it, which is no second grant.
   replace:
     - ["idle, working", "idle, granted, working"]
+    - ["at = done", "at = done | at = granted"]
     - ["phase[c] := working;", "phase[c] := granted;"]
     - - "  rule \"Work\""
       - |-
@@ -602,6 +608,7 @@
   why: The client has given its lease back, so the next grant is no second one.
   replace:
     - ["writing, done", "writing, done, released"]
+    - ["at = done", "at = done | at = released"]
     - ["if holds(c) then undefine holder; end;\n    reset(c);", "if holds(c) then undefine holder; end; phase[c] := released; note_expiry(c);"]
     - - "  rule \"Release\""
       - |-
@@ -820,6 +827,7 @@
   why: The lease may end after the write, so between the two statements, and the DELETE then frees the next holder's row.
   replace:
     - ["writing, done", "writing, done, deleting"]
+    - ["at = done", "at = done | at = deleting"]
     - ["if holds(c) then undefine holder; end;\n    reset(c);", "undefine holder; reset(c);"]
     - ["runs(c, done) ==>", "runs(c, deleting) ==>"]
     - - "  rule \"Release\""
@@ -829,3 +837,25 @@
         rule "Release"
   checks:
     - {flags: --fencing --faults none, violates: grant-exclusion}
+
+- name: load the input in a phase that is declared first
+  why: The client acts as the holder there, so its lease does not end without a fault.
+  replace:
+    - &loading ["idle, working", "idle, loading, working"]
+    - &loadsFirst ["phase[c] := working;", "phase[c] := loading;"]
+    - &load
+      - "  rule \"Work\""
+      - |-
+        rule "Load"  --! line C6
+          runs(c, loading) ==> begin phase[c] := working; end;
+        rule "Work"
+    - ["at = ready", "at = ready | at = loading"]
+  checks:
+    - {flags: --faults none}
+
+- name: add a phase to the job, and list it nowhere
+  why: Either guess about the phase could hide a race, so no check may pass.
+  replace: [*loading, *loadsFirst, *load]
+  checks:
+    - {flags: --fencing --faults none, violates: no-run-time-error}
+    - {flags: --faults none --property mutual-exclusion, violates: no-run-time-error}
