@@ -90,6 +90,7 @@ var starterEdits = []starterEdit{
 	{"storage rejects an equal token, and each holder uses it once", []string{"t >= newest", "(t > newest | READS = fenced & t = newest)"}, ""},
 	{"a phase is added", []string{
 		"working, ready", "working, reading, ready",
+		"at = ready", "at = ready | at = reading",
 		"phase[c] := ready; end;", "phase[c] := reading; end;\nrule \"Think\" phase[c] = reading & !paused[c] ==> begin phase[c] := ready; end;",
 	}, ""},
 	{"the lease is left to expire", []string{starterRelease + starterAssert, `reset(c); assert "release-frees" true;`}, ""},
