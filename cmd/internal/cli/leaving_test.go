@@ -104,6 +104,7 @@ func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
 	release := func(first, second string) [][2]string {
 		return append(slices.Clone(sleeper),
 			[2]string{"end;\n    reset(c);", "end; " + first + " phase[c] := owing;"},
+			[2]string{"at = done", "at = done | at = owing"},
 			withRules(`rule "Publish" runs(c, owing) ==> begin wake(); `+second+` end;`))
 	}
 	marksThenDeletes := func(first, phase string) [][2]string {
