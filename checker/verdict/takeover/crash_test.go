@@ -114,7 +114,7 @@ func claims(mayClaim string) edit {
 
 // resumes lets a restarted holder find its name in the row, and go on. grant may report that as a new grant.
 func resumes(grant string) edit {
-	return slices.Concat(edit{"return in_job(c) & holder_phase", "return holder_phase"}, rules(`rule "Recover"  --! line C6 delay [0, 1s]
+	return slices.Concat(rules(`rule "Recover"  --! line C6 delay [0, 1s]
 		runs(c, idle) & holds(c) ==> begin phase[c] := working; `+grant+` end;`),
 		edit{"runs(c, ready) &", "runs(c, ready) & in_job(c) &"})
 }

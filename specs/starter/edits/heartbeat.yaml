@@ -394,3 +394,18 @@
   checks:
     - {flags: --timing bounded --faults none --property mutual-exclusion, violates: no-run-time-error}
     - {flags: --fencing --faults none, violates: no-run-time-error}
+
+- name: send an email as the holder, although the row is taken
+  why: The client has no grant and writes nothing, so only its phase shows the second holder.
+  replace:
+    - *notifying
+    - ["at = ready", "at = ready | at = notifying"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Timeout"  --! line C6 delay [0, 60s]
+          runs(c, idle) & !isundefined(holder) & !holds(c) ==> begin phase[c] := notifying; end;
+        rule "Notify"  --! line C7 delay [0, 60s]
+          runs(c, notifying) ==> begin phase[c] := idle; end;
+        rule "Release"
+  checks:
+    - {flags: --timing bounded --faults none --property mutual-exclusion, violates: mutual-exclusion}

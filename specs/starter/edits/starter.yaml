@@ -859,3 +859,17 @@
   checks:
     - {flags: --fencing --faults none, violates: no-run-time-error}
     - {flags: --faults none --property mutual-exclusion, violates: no-run-time-error}
+
+- name: release, and then send an email as the holder
+  why: The client acts as the holder although its job is over for the observer.
+  replace:
+    - ["writing, done", "writing, done, mailing"]
+    - ["at = ready", "at = ready | at = mailing"]
+    - ["reset(c); assert", "reset(c); phase[c] := mailing; assert"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Mail"  --! line C6
+          runs(c, mailing) ==> begin phase[c] := idle; end;
+        rule "Release"
+  checks:
+    - {flags: --faults none --property mutual-exclusion, violates: mutual-exclusion}
