@@ -372,3 +372,12 @@ func TestModelWithoutTimersIsAskedForThem(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestGapQuotesTheErrorOfAStep(t *testing.T) {
+	fails := rules(`rule "Recover"  --! line C6 delay [0, 1s]
+		runs(c, idle) & holds(c) ==> begin error "recovery is not modelled"; end;`)
+	got := takeoverOf(checkEdited(t, fails, "clients=2"))
+	if !strings.HasPrefix(got, "incomplete Recover") || !strings.Contains(got, "recovery is not modelled") {
+		t.Error(got)
+	}
+}

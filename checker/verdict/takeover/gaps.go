@@ -112,15 +112,19 @@ func (r *Rival) causeOf(res *checker.Result) *checker.Gap {
 
 // stepFails returns the gap for a run that ends in an error of the model.
 func (r *Rival) stepFails(run *checker.Trace) *checker.Gap {
-	what := "a step"
+	what, cause := "a step", ""
 	if len(run.Steps) > 0 {
 		last := run.Steps[len(run.Steps)-1]
 		if s, isOwn := r.observer.stepOf(last); isOwn && last.Failure != nil {
 			what = s.place()
+			cause = ": " + last.Failure.Detail
 		}
 	}
-	return modelGap(what+" fails in the search for a takeover",
-		"see why with --timing bounded --faults crash, and let `holds` and `believes` always return a value")
+	fix := "see the run with --timing bounded --faults crash"
+	if cause == "" {
+		fix += ", and let `holds` and `believes` always return a value"
+	}
+	return modelGap(what+" fails in the search for a takeover"+cause, fix)
 }
 
 // lacksBound returns the gap for steps without an upper bound, for which a takeover may wait.
