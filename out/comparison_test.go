@@ -33,6 +33,7 @@ func compared() *report.Comparison {
 		{Name: "the last one", At: at(20), Command: "etcd", Skipped: "interrupted before it began"},
 		{
 			Name: "own model", At: report.Place{File: "more.yaml", Line: 2}, Command: "counter.m", Report: plainModel(),
+			Wanted:      report.Wanted{Properties: []report.WantedProperty{{Name: report.RunTimeError, Decision: "violated"}}},
 			Differences: []report.Difference{{Severity: report.Warning, From: "baseline", Kind: "rules", Name: "down", Want: "taken", Got: "never taken"}},
 		},
 		{

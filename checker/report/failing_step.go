@@ -1,6 +1,8 @@
 package report
 
 import (
+	"slices"
+
 	"lockcheck/checker"
 	"lockcheck/checker/report/words"
 )
@@ -14,4 +16,16 @@ func FailsStep(p checker.PropertyResult) bool {
 // WritesWithoutLock reports whether a property is the observer's assertion, and is violated.
 func WritesWithoutLock(p checker.PropertyResult) bool {
 	return p.Decision == checker.Violated && p.Kind == "assert" && words.IsWriteWithoutLock(p.Name)
+}
+
+// HasUnexpectedRunTimeError reports whether the model has a run-time error that the user does not expect
+// by name. Its UNSAFE then says nothing about the lock.
+func (c *Compared) HasUnexpectedRunTimeError() bool {
+	isExpected := func(p WantedProperty) bool { return p.Name == RunTimeError && p.Decision == checker.Violated.String() }
+	return c.Report != nil && c.Report.Result.Violates(RunTimeError) && !slices.ContainsFunc(c.Wanted.Properties, isExpected)
+}
+
+// HasRunTimeError reports whether one of the checks behind some figures has a run-time error.
+func (l CaveatList) HasRunTimeError() bool {
+	return slices.ContainsFunc(l, func(c Caveat) bool { return c.Step == RunTimeError })
 }

@@ -23,6 +23,11 @@ func TestJudge(t *testing.T) {
 			k.Report.Result = report.WithGaps(k.Report.Result, checker.Gap{Kind: kind, Why: "why", Fix: "fix", Bound: "5s"})
 		}
 	}
+	runTimeError := func(k *report.Compared) {
+		failed := checker.PropertyResult{Name: report.RunTimeError, Kind: "run-time", Decision: checker.Violated}
+		k.Report.Result.Properties = append(k.Report.Result.Properties, failed)
+	}
+	namesError := report.Wanted{Properties: []report.WantedProperty{{Name: report.RunTimeError, Decision: "violated"}}}
 	failOn := func(k *report.Compared) {
 		k.Caveats = report.CaveatList{{Kind: report.CaveatUntested, Unfinished: true}}
 		k.FailOn = []report.CaveatKind{report.CaveatVacuous}
@@ -55,6 +60,11 @@ func TestJudge(t *testing.T) {
 		{"a gap beside a lesser harm", "+-", noLoss, gap(checker.GapJobTime), "open"},
 		{"a gap beside an expected harm", "+-", report.Wanted{Verdict: "unsafe"}, gap(checker.GapJobTime), "passes"},
 		{"a gap beside lost data", "-?", noLoss, gap(checker.GapConfig), "fails"},
+		{"a run-time error beside an expected harm", "-+", report.Wanted{Verdict: "unsafe"}, runTimeError, "open"},
+		{"a run-time error in a report", "-+", report.Wanted{AnyResult: true}, runTimeError, "open"},
+		{"a run-time error in a baseline", "-+", report.Wanted{Baseline: true}, runTimeError, "open"},
+		{"a run-time error in place of a SAFE", "+-", noLoss, runTimeError, "fails"},
+		{"an expected run-time error", "-+", namesError, runTimeError, "passes"},
 	} {
 		k := &report.Compared{Name: "a", Report: &report.Report{Result: outcome(c.outcome)}, Wanted: c.wanted}
 		if c.change != nil {
@@ -72,7 +82,7 @@ func TestJudge(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s: %+v", c.name, got, c.want, j)
 		}
-		if k.Differences != nil || k.Untested != "" || k.Wanted.Properties != nil {
+		if k.Differences != nil || k.Untested != "" || len(k.Wanted.Properties) != len(c.wanted.Properties) {
 			t.Errorf("%s: the check has changed to %+v", c.name, k)
 		}
 	}

@@ -81,6 +81,11 @@ type Threshold struct {
 	LastSafe, FirstUnsafe string // empty if there is none
 }
 
+// IsIncomplete reports whether the search stopped early, or found a run-time error in place of a race.
+func (t *Threshold) IsIncomplete() bool {
+	return t.Limit != nil || t.Beyond != nil && t.Beyond.Result.Violates(RunTimeError)
+}
+
 // CaveatList returns the caveats of the safe side.
 func (t *Threshold) CaveatList() CaveatList {
 	if t.Before == nil {
@@ -117,6 +122,9 @@ type Map struct {
 	Checks int
 	Limit  *checker.Limit // why some cells are undecided, or nil
 }
+
+// IsIncomplete reports whether a cell is undecided, or is unsafe because of a run-time error.
+func (m *Map) IsIncomplete() bool { return m.Limit != nil || m.Question.CaveatList.HasRunTimeError() }
 
 // Axis is a duration and its values.
 type Axis struct {

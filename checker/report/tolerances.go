@@ -63,7 +63,10 @@ type Tolerances struct {
 }
 
 // IsIncomplete reports whether the user's question is open: their requirements or, without any, the figures.
-func (t *Tolerances) IsIncomplete() bool { return t.Limit != nil && !t.Missed && !t.Met }
+func (t *Tolerances) IsIncomplete() bool {
+	lacksFigures := t.Limit != nil || t.Request.CaveatList.HasRunTimeError()
+	return lacksFigures && !t.Missed && !t.Met
+}
 
 // UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on. They are
 // those whose harm is worth a search.

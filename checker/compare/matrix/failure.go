@@ -27,7 +27,10 @@ func failureLine(comparison *report.Comparison) string {
 
 	if failed != nil {
 		harm := "data can be lost"
-		if slices.ContainsFunc(failed, hasOtherHarm) {
+		switch broken := countRunTimeErrors(failed); {
+		case broken > 0:
+			return "FAILED: a model has a run-time error in " + someCells(broken, len(comparison.Checks)) + "."
+		case slices.ContainsFunc(failed, hasOtherHarm):
 			harm = "a lock is UNSAFE"
 		}
 		return "FAILED: " + harm + " in " + someCells(len(failed), len(comparison.Checks)) + "." + howToAccept
@@ -42,6 +45,15 @@ func failureLine(comparison *report.Comparison) string {
 		line += howToAccept
 	}
 	return line
+}
+
+func countRunTimeErrors(cells []*report.Compared) (count int) {
+	for _, cell := range cells {
+		if cell.Report.Result.Violates(report.RunTimeError) {
+			count++
+		}
+	}
+	return count
 }
 
 // hasOtherHarm reports whether a cell fails without being known to lose data.

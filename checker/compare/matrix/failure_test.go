@@ -37,3 +37,16 @@ func TestTableOfTheLibraryOnlyReports(t *testing.T) {
 		t.Errorf("its cells expect %q", got)
 	}
 }
+
+// The error may be what causes the other violation.
+func TestRunTimeErrorIsNotCalledLostData(t *testing.T) {
+	broken := resultOf(violated(staleWrite), ofKind("run-time", violated(report.RunTimeError)))
+	comparison := &report.Comparison{Checks: []report.Compared{*broken, *lostData()}}
+	for i := range comparison.Checks {
+		comparison.Checks[i].Wanted.NoDataLoss = true
+		comparison.Checks[i].Judge()
+	}
+	if got := failureLine(comparison); got != "FAILED: a model has a run-time error in 1 of 2 cells." {
+		t.Error(got)
+	}
+}

@@ -112,7 +112,7 @@ func TestRunTimeErrorBehindAFigureIsNamed(t *testing.T) {
 	failing := only("pause", "holds(c) ==> begin undefine", "holds(c) ==> begin if believes(c) then error \"late\"; end; undefine")
 	for target, want := range map[*plan.Target]bool{failing: true, only("pause"): false} {
 		m := plantest.Must(advice.Map(t.Context(), planFor(target, "pause=1"), advice.Grid{X: "work=1s..2s:2", Y: "max-pause=0s..20s:2"}))
-		if got := slices.ContainsFunc(m.Question.CaveatList, func(c report.Caveat) bool { return c.Step == report.RunTimeError }); got != want {
+		if got := m.Question.CaveatList.HasRunTimeError(); got != want {
 			t.Errorf("the caveats are %v", m.Question.CaveatList)
 		}
 		var idle []string

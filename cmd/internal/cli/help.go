@@ -124,7 +124,7 @@ func exitHelp() string {
 	return `{{if or (not .HasParent) (eq .Name "check") (eq .Name "explain")}}
 Exit status:
 ` + table.String() + `{{else}}
-Exit status: {{if or (eq .Name "threshold") (eq .Name "map")}}0 done, 3 a limit was reached first,
+Exit status: {{if or (eq .Name "threshold") (eq .Name "map")}}0 done, 3 a limit came first or the model has a run-time error,
 {{else if eq .Name "simulate"}}1 a run violates a property, 3 none does (which proves nothing),
 {{else if eq .Name "prove"}}0 proved, 1 a counterexample exists, 3 undecided,
 {{else if eq .Name "replay"}}0 the trace violates nothing, 1 it ends in a violation,

@@ -64,7 +64,7 @@ func (a *app) runMap(cmd *cobra.Command, o *mapOptions, name string) error {
 		return a.specError(p, err)
 	}
 	a.exit = ExitOK
-	if m.Limit != nil {
+	if m.IsIncomplete() {
 		a.exit = ExitIncomplete
 	}
 	return deliverAs(a, &o.document, file, mapFormats, m, false)

@@ -162,7 +162,7 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 		return a.specError(p, err)
 	}
 	a.exit = ExitOK
-	if found.Limit != nil {
+	if found.IsIncomplete() {
 		a.exit = ExitIncomplete
 	}
 	defer a.failOnCaveats(found.CaveatList())

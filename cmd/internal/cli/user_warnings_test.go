@@ -187,3 +187,30 @@ func TestFiguresNameARunTimeError(t *testing.T) {
 		}
 	}
 }
+
+// CI reads only the exit status, so a broken model must not pass as an unsafe lock.
+func TestNoCommandPassesARunTimeError(t *testing.T) {
+	file := editedFile(t, clitest.HeartbeatFile, [2]string{" | at = ready", ""})
+	baseline := filepath.Join(t.TempDir(), "baseline.json")
+	for _, c := range []struct {
+		command, flags string
+		exit           cli.Exit
+	}{
+		{"compare", "--faults pause", 1},
+		{"compare", "--faults pause --expect unsafe", 3},
+		{"compare", "--faults pause --expect any", 3},
+		{"compare", "--faults pause --update-baseline --baseline " + baseline, 3},
+		{"threshold", "", 3},
+		{"threshold", "--faults pause --vary max-pause", 3},
+		{"map", "--faults pause=1 --x max-pause=1s..20s:2 --y ttl=20s..40s:2", 3},
+	} {
+		got := clitest.Run(t, append([]string{c.command, file}, strings.Fields(c.flags)...)...)
+		text := strings.Join(strings.Fields(got.Out), " ")
+		if got.Exit != c.exit || !strings.Contains(text, "run-time error") || strings.Contains(text, "data can be lost") {
+			t.Errorf("%s %s: exit status %d, want %d\n%s", c.command, c.flags, got.Exit, c.exit, got.Out)
+		}
+	}
+	if _, err := os.Stat(baseline); err == nil {
+		t.Error("the baseline was stored")
+	}
+}
