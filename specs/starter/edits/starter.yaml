@@ -66,6 +66,15 @@
   checks:
     - {flags: --fencing}
 
+- name: a crashed client stops for good in the phase that it is in
+  why: It no longer acts as the holder, so its lease expires.
+  replace:
+    - ["==> begin reset(c); end;", "==> begin note_stop(c); end;"]
+    - ["& !has_left(c); end;", "& !has_stopped[c]; end;"]
+  checks:
+    - {flags: --fencing --faults crash}
+    - {flags: --faults crash --property mutual-exclusion}
+
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
