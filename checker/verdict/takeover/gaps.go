@@ -112,19 +112,18 @@ func (r *Rival) causeOf(res *checker.Result) *checker.Gap {
 
 // stepFails returns the gap for a run that ends in an error of the model.
 func (r *Rival) stepFails(run *checker.Trace) *checker.Gap {
-	what, cause := "a step", ""
-	if len(run.Steps) > 0 {
-		last := run.Steps[len(run.Steps)-1]
-		if s, isOwn := r.observer.stepOf(last); isOwn && last.Failure != nil {
-			what = s.place()
-			cause = ": " + last.Failure.Detail
-		}
+	const fails, seeRun = " fails in the search for a takeover", "see the run with --timing bounded --faults crash"
+	const orObserve = ", and let `holds` and `believes` always return a value"
+	if len(run.Steps) == 0 || run.Steps[len(run.Steps)-1].Failure == nil {
+		return modelGap("a step"+fails, seeRun+orObserve)
 	}
-	fix := "see the run with --timing bounded --faults crash"
-	if cause == "" {
-		fix += ", and let `holds` and `believes` always return a value"
+
+	last := run.Steps[len(run.Steps)-1]
+	cause := fails + ": " + last.Failure.Detail
+	if s, isOwn := r.observer.stepOf(last); isOwn {
+		return modelGap(s.place()+cause, seeRun)
 	}
-	return modelGap(what+" fails in the search for a takeover"+cause, fix)
+	return modelGap("a step"+cause, seeRun+orObserve)
 }
 
 // lacksBound returns the gap for steps without an upper bound, for which a takeover may wait.
