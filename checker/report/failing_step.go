@@ -7,6 +7,9 @@ import (
 	"lockcheck/checker/report/words"
 )
 
+// CorrectRunTimeError says why a model with a run-time error can neither pass a gate nor be stored.
+const CorrectRunTimeError = "the model has a run-time error, which may cause or hide other violations; correct it"
+
 // FailsStep reports whether a property is violated by a run-time error or a write without the lock.
 // Such a step ends its run, so it may cause or hide other violations.
 func FailsStep(p checker.PropertyResult) bool {

@@ -11,6 +11,7 @@ func TestFiguresAfterARunTimeErrorAreIncomplete(t *testing.T) {
 		check := &report.Report{Result: result(violated), CaveatList: report.CaveatList{{Step: violated}}}
 		for name, figures := range map[string]interface{ IsIncomplete() bool }{
 			"tolerances": &report.Tolerances{Request: check},
+			"met":        &report.Tolerances{Request: check, Met: true},
 			"threshold":  &report.Threshold{Beyond: check},
 			"map":        &report.Map{Question: check},
 		} {
@@ -18,8 +19,8 @@ func TestFiguresAfterARunTimeErrorAreIncomplete(t *testing.T) {
 				t.Errorf("%s after %s: incomplete is %t", name, violated, got)
 			}
 		}
-		if met := (&report.Tolerances{Request: check, Met: true}); met.IsIncomplete() {
-			t.Errorf("%s leaves a requirement open that is met", violated)
+		if missed := (&report.Tolerances{Request: check, Missed: true}); missed.IsIncomplete() {
+			t.Errorf("%s leaves a requirement open that is missed", violated)
 		}
 	}
 }

@@ -128,7 +128,7 @@ func (c *Compared) whyNoPass(wanted []WantedProperty) string {
 	checksData := slices.ContainsFunc(wanted, func(p WantedProperty) bool { return words.LosesData(p.Name) })
 	switch gaps := c.openGaps(); {
 	case c.HasUnexpectedRunTimeError():
-		return "the model has a run-time error, which may cause or hide other violations; correct it"
+		return CorrectRunTimeError
 	case len(gaps) > 0:
 		return GapText(gaps)
 	case c.Wanted.expectsSomething() && c.Uncovered != "":

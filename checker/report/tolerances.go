@@ -63,9 +63,10 @@ type Tolerances struct {
 }
 
 // IsIncomplete reports whether the user's question is open: their requirements or, without any, the figures.
+// A run-time error leaves it open, unless a requirement is missed.
 func (t *Tolerances) IsIncomplete() bool {
-	lacksFigures := t.Limit != nil || t.Request.CaveatList.HasRunTimeError()
-	return lacksFigures && !t.Missed && !t.Met
+	cutShort := t.Limit != nil && !t.Met
+	return !t.Missed && (cutShort || t.Request.CaveatList.HasRunTimeError())
 }
 
 // UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on. They are

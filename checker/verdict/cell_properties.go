@@ -40,6 +40,11 @@ func (c *Cell) ForgetProperties() { c.properties = nil }
 // Upheld returns the properties that are known to hold, if the cell's Extent is [EveryProperty].
 func (c *Cell) Upheld() []string { return c.propertiesThatAre(checker.Holds) }
 
+// HasRunTimeError reports whether a step fails, even if only after the violation that the cell shows.
+func (c *Cell) HasRunTimeError() bool {
+	return slices.Contains(c.propertiesThatAre(checker.Violated), report.RunTimeError)
+}
+
 // UnstoredViolations returns the violated properties of which the baseline says nothing.
 func (c *Cell) UnstoredViolations() []string { return c.unstored(checker.Violated) }
 

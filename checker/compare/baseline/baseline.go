@@ -75,6 +75,9 @@ func OfSuite(c *report.Comparison) (*Baseline, error) {
 		if l := k.Report.Result.Limit; l != nil && l.Kind == checker.LimitInterrupt {
 			return nil, fmt.Errorf("check %q was interrupted", k.Name)
 		}
+		if k.HasUnexpectedRunTimeError() {
+			return nil, fmt.Errorf("check %q was not decided: %s", k.Name, report.CorrectRunTimeError)
+		}
 		b.Checks = append(b.Checks, storedCheck(k))
 	}
 	slices.SortFunc(b.Checks, func(x, y Check) int { return strings.Compare(x.Name, y.Name) })

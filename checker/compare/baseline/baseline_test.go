@@ -169,3 +169,14 @@ func TestUndecidedRunIsNotStored(t *testing.T) {
 		t.Error("an interrupted suite was stored")
 	}
 }
+
+func TestSuiteStoresARunTimeErrorOnlyIfItIsExpected(t *testing.T) {
+	c := comparison(result(report.RunTimeError))
+	if _, err := OfSuite(c); err == nil || !strings.Contains(err.Error(), report.CorrectRunTimeError) {
+		t.Errorf("unexpected: got %v", err)
+	}
+	c.Checks[0].Wanted.Properties = []report.WantedProperty{{Name: report.RunTimeError, Decision: "violated"}}
+	if _, err := OfSuite(c); err != nil {
+		t.Errorf("expected: got %v", err)
+	}
+}

@@ -45,6 +45,9 @@ func (c *cell) judge() {
 		result.Skipped = "a fault that lasts long enough breaks it, and its model has no durations to say how long"
 		result.Pending = result.Skipped
 	}
+	if c.inquiry.HasRunTimeError() {
+		result.Pending = report.CorrectRunTimeError
+	}
 
 	result.Judge()
 }

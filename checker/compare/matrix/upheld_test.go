@@ -338,3 +338,13 @@ func TestGateShowsABrokenPropertyOnlyIfThatIsItsOneFailure(t *testing.T) {
 		}
 	}
 }
+
+// The cell's own search stops at the stale write, long before the step that fails.
+func TestRunTimeErrorAfterTheViolationIsNotStored(t *testing.T) {
+	t.Chdir(t.TempDir())
+	file := withEdits(t, `count = 35 & (twice | stale) ==> begin wrong := true;`, `count = 25 & stale ==> begin error "late";`)
+	table, checks := runGate(t.Context(), t, tableOf("pause", file))
+	if _, err := baseline.OfTable(&table.Matrix, checks); !strings.HasSuffix(errorText(err), report.CorrectRunTimeError) {
+		t.Errorf("got %v", err)
+	}
+}
