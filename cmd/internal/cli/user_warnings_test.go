@@ -191,7 +191,8 @@ func TestFiguresNameARunTimeError(t *testing.T) {
 // CI reads only the exit status, so a broken model must not pass as an unsafe lock.
 func TestNoCommandPassesARunTimeError(t *testing.T) {
 	file := editedFile(t, clitest.HeartbeatFile, [2]string{" | at = ready", ""})
-	baseline := filepath.Join(t.TempDir(), "baseline.json")
+	t.Chdir(t.TempDir())
+	const baseline = "baseline.json"
 	for _, c := range []struct {
 		command, flags string
 		exit           cli.Exit
