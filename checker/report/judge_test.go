@@ -28,6 +28,7 @@ func TestJudge(t *testing.T) {
 		k.Report.Result.Properties = append(k.Report.Result.Properties, failed)
 	}
 	namesError := report.Wanted{Properties: []report.WantedProperty{{Name: report.RunTimeError, Decision: "violated"}}}
+	namesHarm := report.Wanted{Properties: []report.WantedProperty{{Name: "no-stale-write", Decision: "violated"}}}
 	failOn := func(k *report.Compared) {
 		k.Caveats = report.CaveatList{{Kind: report.CaveatUntested, Unfinished: true}}
 		k.FailOn = []report.CaveatKind{report.CaveatVacuous}
@@ -65,6 +66,7 @@ func TestJudge(t *testing.T) {
 		{"a run-time error in a baseline", "-+", report.Wanted{Baseline: true}, runTimeError, "open"},
 		{"a run-time error in place of a SAFE", "+-", noLoss, runTimeError, "fails"},
 		{"an expected run-time error", "-+", namesError, runTimeError, "passes"},
+		{"a run-time error beside a named harm", "-+", namesHarm, runTimeError, "open"},
 	} {
 		k := &report.Compared{Name: "a", Report: &report.Report{Result: outcome(c.outcome)}, Wanted: c.wanted}
 		if c.change != nil {
