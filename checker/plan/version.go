@@ -7,7 +7,7 @@ import (
 
 // comingRelease is the version of a build without a tag. It is raised right after a release,
 // so that the commit which becomes the next one already prints its own number.
-const comingRelease = "0.19.0"
+const comingRelease = "0.20.0"
 
 // stamped is set by the linker when packages are built.
 var stamped string

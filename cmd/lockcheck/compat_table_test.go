@@ -182,6 +182,13 @@ var storedFiles = map[string][]storedCommands{
 		exits(0, "compare my-lock.murphi,zkqueue --expect no-data-loss --fencing --faults pause,crash"+tableBaseline).printing("baseline does not say whether"),
 		suitePasses("gate/lockcheck.yaml --baseline gate/suite-baseline.json"),
 	},
+
+	"0.19.0": {
+		replays("redlock-validity.json", "late-takeover.json my-heartbeat.murphi"),
+		exits(0, table18+" --baseline choice-baseline.json",
+			"compare my-lock.murphi,zkqueue --expect no-data-loss --fencing --faults pause,crash"+tableBaseline),
+		suitePasses("gate/lockcheck.yaml --baseline gate/suite-baseline.json"),
+	},
 }
 
 // The commands that the table repeats. A number names the release whose samples they fit.
