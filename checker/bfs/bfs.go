@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 )

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/visited"
 )
 

@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model"
 )
 

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model"
 )
 

@@ -1,6 +1,6 @@
 package bfs
 
-import "lockcheck/checker/internal/property"
+import "lockcheck/checker/bfs/property"
 
 // Tally is the sum of the workers' counters and findings.
 type Tally struct {

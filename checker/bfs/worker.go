@@ -3,7 +3,7 @@ package bfs
 import (
 	"slices"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model"
 )
 

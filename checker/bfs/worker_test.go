@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )

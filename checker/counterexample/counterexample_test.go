@@ -11,9 +11,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker/bfs"
+	"lockcheck/checker/bfs/liveness"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/counterexample"
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/property"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

@@ -12,8 +12,8 @@ import (
 	"slices"
 
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/liveness"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 	"lockcheck/model/murphi"

@@ -11,9 +11,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
+	"lockcheck/checker/bfs/liveness"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/counterexample"
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/property"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/fair"
+	"lockcheck/checker/engine/fair"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi"

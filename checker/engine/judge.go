@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/counterexample"
-	"lockcheck/checker/internal/property"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi"
 )

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 )
 
 // slowLiveness decides from which states the predicate can be reached by steps

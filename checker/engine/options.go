@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/liveness"
+	"lockcheck/checker/bfs/liveness"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 	"lockcheck/model/murphi/syntax"

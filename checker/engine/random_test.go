@@ -14,9 +14,9 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/liveness"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/internal/grammar"
-	"lockcheck/checker/internal/liveness"
 	"lockcheck/model/effort"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi/syntax"

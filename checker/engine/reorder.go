@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/counterexample"
-	"lockcheck/checker/internal/property"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi"

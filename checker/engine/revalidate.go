@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/stamps"
+	"lockcheck/checker/engine/stamps"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -9,8 +9,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/counterexample"
-	"lockcheck/checker/internal/property"
 	"lockcheck/model"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/liveness"
+	"lockcheck/checker/bfs/liveness"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 	"lockcheck/model/effort"

@@ -2,8 +2,8 @@ package engine
 
 import (
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/counterexample"
-	"lockcheck/checker/internal/property"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi"

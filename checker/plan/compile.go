@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/crosscheck"
-	"lockcheck/checker/internal/views"
+	"lockcheck/checker/engine/crosscheck"
+	"lockcheck/checker/engine/views"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )

@@ -8,7 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/stamps"
+	"lockcheck/checker/engine/stamps"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/resolve"
 	"lockcheck/checker/report"

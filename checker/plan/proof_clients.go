@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/engine/views"
 	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/views"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/property"
 )
 
 // runFair runs the ordinary search, and then decides the leads-to properties.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/request"
 	"lockcheck/model"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/property"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/model"

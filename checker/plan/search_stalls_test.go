@@ -9,7 +9,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"

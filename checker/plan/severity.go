@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/resolve"
 	"lockcheck/checker/report"

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model"
 )
 

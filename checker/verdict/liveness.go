@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"

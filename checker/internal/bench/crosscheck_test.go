@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"

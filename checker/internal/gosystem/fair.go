@@ -7,7 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/fair"
+	"lockcheck/checker/engine/fair"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi/syntax"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/views"
+	"lockcheck/checker/engine/views"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -8,7 +8,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/model/effort"
 	"lockcheck/model/vm"
 )

@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"

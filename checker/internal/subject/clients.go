@@ -3,7 +3,7 @@ package subject
 import (
 	"slices"
 
-	"lockcheck/checker/internal/views"
+	"lockcheck/checker/engine/views"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"

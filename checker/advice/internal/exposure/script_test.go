@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/property"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 )

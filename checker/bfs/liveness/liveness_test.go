@@ -13,8 +13,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/liveness"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/checker/visited"
 	"lockcheck/model"
 	"lockcheck/model/murphi"

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockcheck/checker/internal/crosscheck"
-	"lockcheck/checker/internal/stamps"
+	"lockcheck/checker/engine/crosscheck"
+	"lockcheck/checker/engine/stamps"
 	"lockcheck/model/effort"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi"

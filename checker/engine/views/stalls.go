@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
 )

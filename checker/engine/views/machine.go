@@ -8,7 +8,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -20,7 +20,7 @@ import (
 	"sync/atomic"
 
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/bfs/property"
 	"lockcheck/model"
 	"lockcheck/model/murphi/syntax"
 )
