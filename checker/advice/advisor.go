@@ -8,11 +8,11 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/caveat/pacing"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe/pacing"
 )
 
 // noKinds is the [exposure.Query.Kinds] that tries no fault. A nil list would try them all.

@@ -11,14 +11,14 @@ import (
 	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/repair"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/limits"
 )
 
 // An adviceBuilder is the stage Advise: it adds to one report what follows its verdict. It needs the

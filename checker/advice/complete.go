@@ -10,12 +10,12 @@ import (
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/repair"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/limits"
 	"lockcheck/model/interpreter"
 )
 

@@ -9,13 +9,13 @@ import (
 
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/recommend"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/limits"
 )
 
 // Tolerances finds what the durations of a timed plan survive: the longest pause,

@@ -11,16 +11,16 @@ import (
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/repair"
 	"lockcheck/checker/bfs/property"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/model/interpreter"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/cause"
-	"lockcheck/checker/internal/gosystem"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 )

@@ -11,15 +11,15 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/advice/internal/repair"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/probe"
 )
 
 // After an untimed UNSAFE, a user who gave durations wants to know whether those prevent it.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/resolve"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )

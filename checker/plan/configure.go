@@ -10,9 +10,9 @@ import (
 	"sync"
 
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan/internal/resolve"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"

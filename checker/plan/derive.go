@@ -6,8 +6,8 @@ import (
 	"math/big"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"

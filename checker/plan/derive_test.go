@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"

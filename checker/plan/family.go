@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/resolve"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -8,8 +8,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/gosystem"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model"

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/gosystem"
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/request"
 	"lockcheck/model/gomodel"
 )

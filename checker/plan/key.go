@@ -3,7 +3,7 @@ package plan
 import (
 	"fmt"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 )
 

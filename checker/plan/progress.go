@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 )
 

@@ -12,8 +12,8 @@ import (
 	"lockcheck/checker/engine"
 	"lockcheck/checker/engine/crosscheck"
 	"lockcheck/checker/engine/views"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
 )

@@ -8,8 +8,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/model"

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )

@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs/property"
-	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/model"

@@ -5,8 +5,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs/property"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/resolve"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 )
 

@@ -3,7 +3,7 @@ package plan
 import (
 	"slices"
 
-	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/model/murphi/syntax"
 )
 

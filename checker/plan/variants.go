@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/internal/resolve"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verdict/probe"
 )
 
 // Attribute finds, among several violations, the earliest one that disappears when a flag is

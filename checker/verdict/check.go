@@ -7,13 +7,13 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/describe"
-	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/verdict/durations"
 )
 

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"

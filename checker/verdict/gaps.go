@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/verdict/assumption"
 )
 

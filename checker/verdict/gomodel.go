@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/gosystem"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"testing"
 
-	"lockcheck/checker/internal/gosystem"
 	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
 )
 
 // unreachableHazard returns the gap for a hazard of a user's model that a SAFE has missed, and that all the

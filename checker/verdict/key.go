@@ -3,8 +3,8 @@ package verdict
 import (
 	"fmt"
 
-	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/request"
 )
 

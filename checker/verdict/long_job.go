@@ -4,11 +4,11 @@ import (
 	"context"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict/fallback"
+	"lockcheck/checker/verdict/limits"
 )
 
 // searchLongJob returns the gap of a promise that a long job breaks. Such a job may not be the user's, so

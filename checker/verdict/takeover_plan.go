@@ -3,8 +3,8 @@ package verdict
 import (
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict/takeover"
 	"lockcheck/model/murphi/syntax"

@@ -8,7 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/verdict"
 )
 

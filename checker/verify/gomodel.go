@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/gosystem"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"

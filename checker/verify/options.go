@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )

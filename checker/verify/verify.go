@@ -5,12 +5,12 @@ import (
 	"errors"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 )
 
 // Check checks a library protocol, a product or a model file, as

@@ -12,10 +12,10 @@ import (
 	"unique"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 )
 
 // A search is shared by requests that are equivalent but spelled differently.

@@ -24,13 +24,13 @@ import (
 
 	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/compare/suite"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

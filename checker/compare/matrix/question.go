@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"time"
 
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/describe"
 )
 
 // The job, the clients and the durations of the environment are the question, and must reach every

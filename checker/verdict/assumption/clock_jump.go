@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

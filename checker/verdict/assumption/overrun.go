@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/probe"
 )
 
 // EffectOfOverrun says what overrunning work does to the properties that hold in a result.

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/internal/plantest"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/verdict/assumption"
 	"lockcheck/specs"
 )

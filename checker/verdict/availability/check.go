@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/describe"
 )
 
 // A requirement is a requested outage or failover time, such as --outage 10s. The model of the

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/limits"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verdict/limits"
 	"lockcheck/checker/verdict/takeover"
 )
 

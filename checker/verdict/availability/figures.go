@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/sweep"
 )
 
 // The properties of the loop models.

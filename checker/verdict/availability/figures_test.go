@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/sweep"
 )
 
 func interrupted(t *testing.T) context.Context {

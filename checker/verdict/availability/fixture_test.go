@@ -11,8 +11,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"

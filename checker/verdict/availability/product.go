@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 )

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

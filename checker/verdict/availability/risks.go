@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 )
 

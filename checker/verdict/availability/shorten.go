@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verdict/sweep"
 	"lockcheck/specs"
 )
 

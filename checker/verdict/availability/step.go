@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

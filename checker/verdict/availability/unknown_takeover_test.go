@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi/syntax"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi/syntax"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi/syntax"
 )
 

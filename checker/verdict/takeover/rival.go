@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/timed"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/sweep"
 	"lockcheck/model/murphi/syntax"
 )
 

@@ -3,7 +3,7 @@ package takeover
 import (
 	"slices"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi/syntax"
 )
 

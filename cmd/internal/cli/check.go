@@ -11,11 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/out"
 )
 

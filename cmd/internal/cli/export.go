@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/model/murphi"
 	"lockcheck/model/textfile"
 )

@@ -10,12 +10,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/visited/disk"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/out"

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/cmd/internal/listing"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/murphi"

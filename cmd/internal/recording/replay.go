@@ -9,13 +9,13 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/murphi"
 )

@@ -9,11 +9,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/script"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi/syntax"
 )

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
@@ -16,6 +15,7 @@ import (
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

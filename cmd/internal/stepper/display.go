@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model"
 	"lockcheck/out"

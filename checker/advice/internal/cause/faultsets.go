@@ -7,11 +7,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/faultsets"
-	"lockcheck/checker/describe"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/verdict/durations"
 	"lockcheck/model/murphi"
 )

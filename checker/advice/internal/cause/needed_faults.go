@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/probe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/probe"
 	"lockcheck/model/murphi"
 )
 

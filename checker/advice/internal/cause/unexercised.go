@@ -7,13 +7,13 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/probe"
 	"lockcheck/model/murphi"
 )
 

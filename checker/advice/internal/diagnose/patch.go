@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"lockcheck/checker/config/configfile"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/textfile"

@@ -10,13 +10,13 @@ import (
 	"sort"
 	"time"
 
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/sweep"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/specs"
 )

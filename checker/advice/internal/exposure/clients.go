@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strconv"
 
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/probe"
 )
 
 // WithExtraClient returns the most severe harm that a short search finds in a SAFE check with one

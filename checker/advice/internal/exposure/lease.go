@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/probe"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

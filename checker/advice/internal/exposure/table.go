@@ -9,15 +9,15 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/probe"
 	"lockcheck/model/murphi"
 )
 

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/limits"
 	"lockcheck/model/murphi"
 )
 

@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/sweep"
 )
 
 // An evaluator decides whether a choice meets the requirements, and whether it keeps the margins.

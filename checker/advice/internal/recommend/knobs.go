@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/limits"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

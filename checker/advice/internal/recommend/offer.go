@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/sweep"
 )
 
 // Offer finds the settings that [Add] would recommend for a timed check that fails. It computes no figures

@@ -12,15 +12,15 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/limits"
-	"lockcheck/checker/internal/probe"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/limits"
+	"lockcheck/checker/verdict/probe"
+	"lockcheck/checker/verdict/sweep"
 )
 
 const jobTimeObstacle = "the lease must outlast your job too; give its length with --job-time"

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/sweep"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verdict/sweep"
 )
 
 // choose is [meetRequirements], but new settings also leave the failover time its headroom, if both margins fit.

@@ -7,14 +7,14 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/limits"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/availability"
+	"lockcheck/checker/verdict/limits"
 )
 
 // Tolerances is advice.Tolerances. A diagnosis needs it too.

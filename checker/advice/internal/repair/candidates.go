@@ -6,8 +6,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/cause"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"

@@ -6,11 +6,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/cause"
-	"lockcheck/checker/internal/probe"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verdict/probe"
 )
 
 // AddRemedies sets r.Remedies to the outcome of each candidate alone, and r.Counterfactual.

@@ -3,7 +3,7 @@ package repair
 import (
 	"slices"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
 )

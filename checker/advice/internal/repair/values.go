@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/source"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi/syntax"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/source"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"

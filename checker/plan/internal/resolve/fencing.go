@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi/roles"
 )

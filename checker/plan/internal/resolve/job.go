@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/checker/internal/subject/relevance"
+	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"

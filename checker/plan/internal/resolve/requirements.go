@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 )
 

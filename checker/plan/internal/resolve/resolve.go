@@ -16,8 +16,8 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/source"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/source"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"

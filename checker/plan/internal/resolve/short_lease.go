@@ -6,8 +6,8 @@ import (
 	"math/big"
 	"slices"
 
-	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/plan/internal/source"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"

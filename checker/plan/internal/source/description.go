@@ -1,7 +1,7 @@
 package source
 
 import (
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/textfile"

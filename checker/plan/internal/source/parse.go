@@ -4,7 +4,7 @@ import (
 	"io/fs"
 	"sync"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/subject/relevance"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"

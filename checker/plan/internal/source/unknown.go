@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"

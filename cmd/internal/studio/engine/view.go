@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/describe"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verdict/describe"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model"
 	"lockcheck/model/murphi/roles"
