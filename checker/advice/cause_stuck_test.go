@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestStuckLockKeepsTheFaultThatItsDurationsNeed(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict/availability"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

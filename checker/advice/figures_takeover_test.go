@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
@@ -18,6 +17,7 @@ import (
 	"lockcheck/checker/verdict/availability"
 	"lockcheck/checker/verdict/limits"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"

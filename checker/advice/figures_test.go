@@ -6,9 +6,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func briefAdvice(t *testing.T, lock, flags string) *report.Exposure {

@@ -17,9 +17,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/visited"
 	"lockcheck/model/effort"
+	"lockcheck/model/grammar"
 	"lockcheck/model/vm"
 )
 

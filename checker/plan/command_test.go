@@ -3,8 +3,8 @@ package plan_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

@@ -8,12 +8,12 @@ import (
 	"sync"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

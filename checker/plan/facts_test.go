@@ -8,11 +8,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/gomodel"
 )
 

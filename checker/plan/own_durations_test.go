@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 )
 
 // Only with the durations can the lease end under a holder: if a delay makes it late, or the lease is short.

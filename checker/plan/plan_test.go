@@ -3,10 +3,10 @@ package plan_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan/internal/source"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestChecksumCoversAddedInvariants(t *testing.T) {

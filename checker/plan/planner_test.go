@@ -4,11 +4,11 @@ import (
 	"reflect"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 )
 
 // To find the cause of a violation, each cell checks the lock again without one of the user's flags.

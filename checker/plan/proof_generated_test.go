@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
+	"lockcheck/model/grammar"
 )
 
 // TestProofsOfGeneratedModels covers the whole language, where the random models

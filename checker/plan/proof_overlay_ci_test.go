@@ -15,9 +15,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"

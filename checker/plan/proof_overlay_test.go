@@ -13,11 +13,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi/syntax"

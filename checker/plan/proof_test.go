@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 // crowd is a lock that admits a second holder once three workers have asked for it.

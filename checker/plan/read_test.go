@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -14,6 +13,7 @@ import (
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

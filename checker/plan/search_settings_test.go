@@ -7,11 +7,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestLimitOnTimeHasTheRequestsValue(t *testing.T) {

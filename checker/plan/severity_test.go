@@ -7,9 +7,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs/property"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestFailingStepPrecedesTheViolationsThatItMayCause(t *testing.T) {

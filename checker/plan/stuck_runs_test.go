@@ -3,8 +3,8 @@ package plan_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/verify/plantest"
 )
 
 // sleeper is stuck once its waiter has slept through the expiry, which nobody announces.

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 // mutex is a lock for one or two workers, whose flag is not called clients.

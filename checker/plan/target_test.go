@@ -9,11 +9,11 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )

@@ -3,9 +3,9 @@ package plan_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestTimedRulesLetClientsLeaveButHaveNoOtherUntimedStep(t *testing.T) {

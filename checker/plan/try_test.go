@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 // leasePlan plans a check of a lease of 10s, of which the work takes 6s.

@@ -15,8 +15,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/grammar"
 	"lockcheck/model/effort"
+	"lockcheck/model/grammar"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/verify/plantest"
 )
 
 type script = plantest.Script

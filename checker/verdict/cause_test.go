@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 // The flood is found first, and needs no flag.

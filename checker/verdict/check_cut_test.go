@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/durations"
+	"lockcheck/checker/verify/plantest"
 )
 
 // The quick timed search cannot finish this model, but one without its fault can.

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 // unusedCluster is a [bfs.Cluster] for a search that is refused or scripted. Its methods panic.

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestHazardThatNoFaultReachesIsAGap(t *testing.T) {

@@ -3,8 +3,8 @@ package verdict_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestKeyHoldsWhatTheFurtherSearchesDependOn(t *testing.T) {

@@ -8,11 +8,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )

@@ -8,12 +8,12 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/config/options"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

@@ -3,9 +3,9 @@ package verdict_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {

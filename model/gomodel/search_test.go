@@ -268,7 +268,7 @@ func referenceLease(rounds uint8) *gomodel.Model[referenceState] {
 	return m
 }
 
-// BenchmarkLease searches LEASE(3,6) with one worker. checker/internal/bench/others reads its metrics.
+// BenchmarkLease searches LEASE(3,6) with one worker. cmd/internal/benchmarks/others reads its metrics.
 func BenchmarkLease(b *testing.B) {
 	for b.Loop() {
 		r := locktest.SafeModel(b, referenceLease(6), workers(1)).Result

@@ -4,9 +4,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

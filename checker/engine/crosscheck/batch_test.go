@@ -5,8 +5,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockcheck/checker/internal/grammar"
 	"lockcheck/model"
+	"lockcheck/model/grammar"
 	"lockcheck/model/interpreter"
 	"lockcheck/model/vm"
 )

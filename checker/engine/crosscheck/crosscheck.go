@@ -18,7 +18,7 @@ import (
 )
 
 // Budget returns the work to spend after a search with this many transitions. It
-// aims below 5% of the search or 20 ms, whichever is more: see BenchmarkCrossCheck in checker/internal/bench.
+// aims below 5% of the search or 20 ms, whichever is more: see BenchmarkCrossCheck in cmd/internal/benchmarks.
 func Budget(transitions int64) int {
 	const least, most = 130_000, 30_000_000
 	return int(min(max(least, transitions/64), most))

@@ -11,8 +11,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/grammar"
 	"lockcheck/model/effort"
+	"lockcheck/model/grammar"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/describe"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 type flags = map[string]string

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/describe"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

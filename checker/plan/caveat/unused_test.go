@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 // firstFix returns what the first gap of a check advises, or "".

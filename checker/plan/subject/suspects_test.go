@@ -3,8 +3,8 @@ package subject_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/verify/plantest"
 )
 
 // The job takes up to 6s, so only a jump of 4s or more can end the lease during it.

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/verdict/assumption"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

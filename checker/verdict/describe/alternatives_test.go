@@ -3,8 +3,8 @@ package describe_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestIncompleteOffersFewerClientsWithAllFaults(t *testing.T) {

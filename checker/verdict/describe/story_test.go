@@ -9,12 +9,12 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

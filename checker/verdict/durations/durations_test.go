@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict/durations"
+	"lockcheck/checker/verify/plantest"
 )
 
 type script = plantest.Script

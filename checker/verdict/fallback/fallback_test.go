@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/verdict/fallback"
+	"lockcheck/checker/verify/plantest"
 )
 
 // A pause breaks "first" and a crash "second". A delay does no harm.

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 const fastHeartbeat = `--! protocol heartbeat "Work with a fast heartbeat"

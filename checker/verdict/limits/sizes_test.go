@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 // The work leaves 4s of the lease, of which a delayed write needs 500ms to travel.

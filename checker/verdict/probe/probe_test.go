@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/verdict/probe"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestCachedAnswerIsThatOfASearchWithTheSameBudget(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/engine"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestLateTakeoverShowsTheModelsOwnRun(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 // Without any takeover, the lock is at fault only if a holder crashes and does not come back to it.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestTimedExampleShowsItsFault(t *testing.T) {

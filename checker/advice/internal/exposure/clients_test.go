@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestHarmOfOneMoreClient(t *testing.T) {

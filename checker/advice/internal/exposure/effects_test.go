@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 // labelled returns a label and its value after a space, or nothing for an empty value.

@@ -8,11 +8,11 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

@@ -8,9 +8,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/repair"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestWhatAFixLeavesAndIntroduces(t *testing.T) {

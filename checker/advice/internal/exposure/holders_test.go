@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestSafeNamesTwoHoldersWithoutAFault(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestImmunityKeepsItsCondition(t *testing.T) {

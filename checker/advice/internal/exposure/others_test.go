@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestWhenHarmsAreSoughtWithoutTheDurationsFirst(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestWhichLocksAreTriedWithAJobThatReads(t *testing.T) {

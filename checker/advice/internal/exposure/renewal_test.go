@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 // Without its watchdog, the check would pass only by assuming a short job.

@@ -6,9 +6,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/bfs/property"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 // toy has the parameters and faults that a table varies. A [script] gives the outcomes of its searches.

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify/plantest"
 )
 
 // PostgreSQL ends the session of a partitioned client only after 924s.

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

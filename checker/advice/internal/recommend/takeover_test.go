@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestTakeoverOfAUsersModel(t *testing.T) {

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

@@ -3,7 +3,7 @@ package repair_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 

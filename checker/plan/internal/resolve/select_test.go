@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/plantest"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestUnrequestedFlagLeavesItsNamesakesAlone(t *testing.T) {

@@ -3,8 +3,8 @@ package relevance_test
 import (
 	"testing"
 
-	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/plan/subject/relevance"
+	"lockcheck/model/grammar"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
