@@ -23,7 +23,7 @@ import (
 func language(t *testing.T) (kinds map[string][]string, positions map[string]string) {
 	kinds, positions = map[string][]string{"Item": strings.Fields("ConstDecl TypeDecl VarDecl Func Rule Ruleset AliasRule")}, map[string]string{}
 	for file, class := range map[string]string{"ast_expr": "Expr", "ast_stmt": "Stmt", "ast": "TypeExpr", "ast_annotation": ""} {
-		source, err := os.ReadFile("../../../model/murphi/syntax/" + file + ".go")
+		source, err := os.ReadFile("../murphi/syntax/" + file + ".go")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -193,8 +193,8 @@ func BenchmarkOwnModel(b *testing.B) {
 // work limits.
 func BenchmarkTimed(b *testing.B) {
 	benchmarkCommands(b, []command{
-		{args: "check ../timed/testdata/fischer.murphi --clients 10 --symmetry off --timing bounded"},
-		{args: "check ../timed/testdata/csmacd.murphi --clients 10 --timing bounded"},
+		{args: "check ../../../checker/timed/testdata/fischer.murphi --clients 10 --symmetry off --timing bounded"},
+		{args: "check ../../../checker/timed/testdata/csmacd.murphi --clients 10 --timing bounded"},
 		{args: "check ttl-fencing --timing bounded --faults all", status: 1},
 		{args: "compare ttl --timing bounded --no-cache", status: anyVerdict},
 		{args: "compare redlock --timing bounded --no-cache", status: anyVerdict},
