@@ -11,7 +11,7 @@ import (
 	"lockcheck/checker/engine"
 	"lockcheck/checker/timed"
 	"lockcheck/model/effort"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
@@ -61,13 +61,13 @@ func (f formula) check(t *testing.T) {
 		t.Fatal(err)
 	}
 	zones := timed.NewGraph(program, engine.Options{Tree: m, Ranks: true, First: true})
-	ticks := interpreter.NewTicks(m, true, []string{f.property})
+	ticks := oracle.NewTicks(m, true, []string{f.property})
 	byTicks := func(s murphi.Settings) bool {
 		r, err := ticks.Check(s.Delay, big.NewRat(1e9, 1), 0)
 		if err != nil || !r.Complete || r.Unsound || r.TopBit {
 			t.Fatal(err, r)
 		}
-		return r.Properties[0].Decision == interpreter.Violated
+		return r.Properties[0].Decision == oracle.Violated
 	}
 	with := func(s seconds) (murphi.Settings, error) {
 		values := map[string]*big.Rat{}

@@ -19,6 +19,7 @@ import (
 	"lockcheck/model/effort"
 	"lockcheck/model/grammar"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
 )
@@ -211,7 +212,7 @@ func engineFound(t *testing.T, program *vm.Program, reduced bool, lim limits) *f
 }
 
 func naiveFound(m *syntax.Model, reduced bool, properties []string, lim limits) *found {
-	o := interpreter.Check(m, interpreter.Options{
+	o := oracle.Check(m, oracle.Options{
 		Symmetry: reduced, Ranks: reduced, Properties: properties, Deadlock: interpreter.Deadlock(lim.deadlock),
 		MaxStates: lim.states, MaxDepth: lim.depth,
 	})
@@ -222,8 +223,8 @@ func naiveFound(m *syntax.Model, reduced bool, properties []string, lim limits) 
 	for _, p := range o.Properties {
 		q := foundProperty{Name: p.Name, Kind: p.Kind, Decision: int(p.Decision)}
 		// Without ranks the engine leaves open what the bound on tokens hid.
-		if o.TopBit && p.Decision == interpreter.Holds {
-			q.Decision = int(interpreter.Undecided)
+		if o.TopBit && p.Decision == oracle.Holds {
+			q.Decision = int(oracle.Undecided)
 		}
 		if p.Trace != nil {
 			f.Violated = true

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/counterexample"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -32,7 +33,7 @@ func (s *traceBuilder) reorder(row int, t *checker.Trace, delay func(*syntax.Rul
 	} else if !violates(run) {
 		return
 	}
-	if steps, times, ok := run.Reorder(violates, delay); ok && (delay == nil || run.CheckTimes(delay, t.Times) == nil) {
+	if steps, times, ok := retell.Reorder(run, violates, delay); ok && (delay == nil || run.CheckTimes(delay, t.Times) == nil) {
 		t.Times = times
 		for i, step := range steps {
 			t.Instances[i] = model.Instance(step)

@@ -16,6 +16,7 @@ import (
 	"lockcheck/model/effort"
 	"lockcheck/model/grammar"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
@@ -174,7 +175,7 @@ func compareShortest(t *testing.T, program *vm.Program, ranks bool, deadlock che
 		if p.Decision != checker.Violated {
 			continue
 		}
-		runs, ok := interpreter.Shortest(program.Tree, interpreter.Options{Ranks: ranks, Deadlock: interpreter.Deadlock(deadlock)}, p.Name, listed)
+		runs, ok := oracle.Shortest(program.Tree, oracle.Options{Ranks: ranks, Deadlock: interpreter.Deadlock(deadlock)}, p.Name, listed)
 		if !ok {
 			continue
 		}
@@ -205,7 +206,7 @@ func compareShortest(t *testing.T, program *vm.Program, ranks bool, deadlock che
 
 // classesOf returns the first of all runs that are the same up to names, found
 // by trying all renamings.
-func classesOf(m *syntax.Model, runs []*interpreter.Trace) (first []string) {
+func classesOf(m *syntax.Model, runs []*oracle.Trace) (first []string) {
 	seen := map[string]bool{}
 	for _, r := range runs {
 		if seen[textOf(r)] {
@@ -219,7 +220,7 @@ func classesOf(m *syntax.Model, runs []*interpreter.Trace) (first []string) {
 	return first
 }
 
-func rename(m *syntax.Model, r *interpreter.Trace, to map[*syntax.Type][]int64) *interpreter.Trace {
+func rename(m *syntax.Model, r *oracle.Trace, to map[*syntax.Type][]int64) *oracle.Trace {
 	step := func(rule *syntax.Rule, s interpreter.Step) interpreter.Step {
 		s.Args = slices.Clone(s.Args)
 		for i, q := range rule.Params {
@@ -229,7 +230,7 @@ func rename(m *syntax.Model, r *interpreter.Trace, to map[*syntax.Type][]int64) 
 		}
 		return s
 	}
-	c := &interpreter.Trace{Start: step(m.Starts[r.Start.Rule], r.Start)}
+	c := &oracle.Trace{Start: step(m.Starts[r.Start.Rule], r.Start)}
 	for _, s := range r.Steps {
 		c.Steps = append(c.Steps, step(m.Rules[s.Rule], s))
 	}
@@ -270,7 +271,7 @@ func permutations(n int64) [][]int64 {
 }
 
 // textOf writes a run.
-func textOf(r *interpreter.Trace) string {
+func textOf(r *oracle.Trace) string {
 	text := fmt.Sprint(r.Start.Rule, r.Start.Args, ":")
 	for _, s := range r.Steps {
 		text += fmt.Sprint(" ", s.Rule, s.Args)
@@ -284,7 +285,7 @@ func runOf(t *testing.T, m *syntax.Model, trace *checker.Trace, ranks bool) stri
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &interpreter.Trace{Start: start}
+	r := &oracle.Trace{Start: start}
 	for _, s := range trace.Instances {
 		r.Steps = append(r.Steps, interpreter.Step(s))
 	}

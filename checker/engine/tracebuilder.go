@@ -6,6 +6,7 @@ import (
 	"lockcheck/checker/counterexample"
 	"lockcheck/model"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -90,17 +91,17 @@ func (s *traceBuilder) explain(row int, run *interpreter.Run, t *checker.Trace) 
 	aboutTokens := namesTokens(c.Name, why.Expr)
 	narrate(t, s.opt.Tree, run, aboutTokens)
 	if c.Kind == property.Liveness && t.Times == nil {
-		hang := run.Hang(s.property(c), maxHangStates)
+		hang := retell.FindHang(run, s.property(c), maxHangStates)
 		t.Why.Clients = hang.Names
-		if longer := run.ContinueHang(hang); longer != nil {
+		if longer := retell.ContinueHang(run, hang); longer != nil {
 			t.Continued = s.traceOfRun(longer, aboutTokens)
 		}
 	}
-	if client := run.FailedClient(); client != "" {
+	if client := retell.FailedClient(run); client != "" {
 		t.Why.Clients = []string{client}
 	}
 	if c.Kind != property.Liveness && c.Kind != property.Deadlock {
-		t.Decisive = run.Decisive(func(run *interpreter.Run) bool { _, ok := s.why(row, run); return ok })
+		t.Decisive = retell.Decisive(run, func(run *interpreter.Run) bool { _, ok := s.why(row, run); return ok })
 	}
 	return true
 }
@@ -161,7 +162,7 @@ func fillTrace(t *checker.Trace, run *interpreter.Run) {
 	if n := len(t.Steps); n > 0 {
 		t.Steps[n-1].Failure = run.Failure
 	}
-	t.Flows = run.Flows()
+	t.Flows = retell.Flows(run)
 }
 
 // StepOf converts a step of the interpreter.

@@ -4,8 +4,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/internal/stuck"
 	"lockcheck/model"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 )
 
 // A timed search decides no liveness. This file holds the stuck runs of an untimed one to the durations.
@@ -13,7 +14,7 @@ import (
 // IsPossibleInTime reports whether some times for the steps of an untimed run keep all of the plan's delays.
 func (p *Plan) IsPossibleInTime(t *checker.Trace) bool {
 	run, err := engine.Replay(t, p.Model, p.Ranks)
-	return err == nil && run.SpreadTimes(p.Settings.Delay) != nil
+	return err == nil && retell.SpreadTimes(run, p.Settings.Delay) != nil
 }
 
 // IsStuckInTime reports whether an untimed run that violates a liveness property is possible, and ends
@@ -33,7 +34,7 @@ func (p *Plan) IsStuckInTime(t *checker.Trace, property string) bool {
 	if _, err := engine.Replay(t, timed.Model, timed.Ranks); err == nil {
 		judged = timed
 	}
-	return judged.IsPossibleInTime(t) && run.StaysStuck(timed.recovery(property, budget.Recovery))
+	return judged.IsPossibleInTime(t) && timed.recovery(property, budget.Recovery).StaysStuck(run)
 }
 
 // StuckRunInTime returns a violation of a liveness property with another run, which keeps all of the
@@ -52,8 +53,8 @@ func (p *Plan) StuckRunInTime(violation checker.PropertyResult) (_ checker.Prope
 	return p.Replay(violation)
 }
 
-func (p *Plan) recovery(property string, size budget.Size) interpreter.Recovery {
-	return interpreter.Recovery{
+func (p *Plan) recovery(property string, size budget.Size) stuck.Recovery {
+	return stuck.Recovery{
 		Timed: p.Model, Property: property, Delay: p.Settings.Delay,
 		MaxStates: int(size.States), MaxTimedStates: int(size.Zones),
 	}

@@ -17,7 +17,7 @@ import (
 	"lockcheck/checker/engine"
 	"lockcheck/model/effort"
 	"lockcheck/model/grammar"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
@@ -77,7 +77,7 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 		return "", err
 	}
 	var results [3]*checker.Result
-	var want *interpreter.TickResult
+	var want *oracle.TickResult
 	stopsTime := false
 	for i, symmetry := range []vm.Switch{vm.Off, vm.On, vm.Off} {
 		p, ds := vm.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m", vm.Options{Faults: faults, Bounded: true, Symmetry: symmetry})
@@ -90,7 +90,7 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 			g.batch = 5 // so that the batch engine runs
 		}
 		if want == nil {
-			ticks := interpreter.NewTicks(p.Tree, true, nil)
+			ticks := oracle.NewTicks(p.Tree, true, nil)
 			want, err = ticks.Check(p.Settings.Delay, big.NewRat(tick, 1), tickStates)
 			if err != nil {
 				return "", err
@@ -98,7 +98,7 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 			if !want.Complete {
 				return "too many states", nil
 			}
-			if !slices.ContainsFunc(want.Properties, func(p interpreter.Property) bool { return p.Decision == interpreter.Violated }) {
+			if !slices.ContainsFunc(want.Properties, func(p oracle.Property) bool { return p.Decision == oracle.Violated }) {
 				stopsTime, _ = ticks.StopsTime(p.Settings.Delay, big.NewRat(tick, 1), tickStates) // Check took the same options
 			}
 		}

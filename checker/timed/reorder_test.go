@@ -7,6 +7,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -40,7 +41,7 @@ func TestReorderedWalksMeetTheirBounds(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		steps, times, ok := walk.Run().Reorder(nil, p.Settings.Delay)
+		steps, times, ok := retell.Reorder(walk.Run(), nil, p.Settings.Delay)
 		if !ok {
 			continue
 		}

@@ -14,7 +14,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
 	"lockcheck/model/effort"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
@@ -74,13 +74,13 @@ type arena struct {
 	setup
 	program *vm.Program
 	graph   *Graph
-	ticks   *interpreter.Ticks
+	ticks   *oracle.Ticks
 }
 
 func newArena(t *testing.T, s setup) *arena {
 	invariants := invariantsOf(t, s)
 	p := question(s).load(t, vm.On, invariants...)
-	return &arena{s, p, NewGraph(p, engine.Options{Tree: p.Tree, Ranks: true}), interpreter.NewTicks(p.Tree, true, invariants)}
+	return &arena{s, p, NewGraph(p, engine.Options{Tree: p.Tree, Ranks: true}), oracle.NewTicks(p.Tree, true, invariants)}
 }
 
 func invariantsOf(t *testing.T, s setup) (names []string) {
@@ -192,10 +192,10 @@ func timedAnswer(r *checker.Result) map[string]int {
 	return found
 }
 
-func tickAnswer(r *interpreter.TickResult) map[string]int {
+func tickAnswer(r *oracle.TickResult) map[string]int {
 	found := map[string]int{}
 	for _, p := range r.Properties {
-		if p.Decision == interpreter.Violated {
+		if p.Decision == oracle.Violated {
 			found[p.Name] = p.Depth
 		}
 	}

@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -111,11 +111,11 @@ func goalOf(t *testing.T, p withStallTest) (holds bool, depth int) {
 func compareLiveness(t *testing.T, seed uint64, resume string) string {
 	text := recoveryModel(seed, resume)
 	p := loadRecoveryModel(t, text, vm.Switch(seed%2))
-	reference := interpreter.Check(p.Tree, interpreter.Options{Ranks: true, Symmetry: true}).Properties
-	want := reference[slices.IndexFunc(reference, func(q interpreter.Property) bool { return q.Name == "goal" })]
+	reference := oracle.Check(p.Tree, oracle.Options{Ranks: true, Symmetry: true}).Properties
+	want := reference[slices.IndexFunc(reference, func(q oracle.Property) bool { return q.Name == "goal" })]
 
 	holds, depth := goalOf(t, withStallTest{p, p.StallTest()})
-	if holds != (want.Decision == interpreter.Holds) || !holds && depth != want.Depth {
+	if holds != (want.Decision == oracle.Holds) || !holds && depth != want.Depth {
 		t.Errorf("seed %d: holds %t at depth %d, want %v at depth %d\n%s", seed, holds, depth, want.Decision, want.Depth, text)
 	}
 	if holds {

@@ -10,7 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/engine/crosscheck"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
 )
@@ -133,9 +133,9 @@ func compareWithoutStalls(t *testing.T, p *vm.Program, invariants []string, mode
 	if err != nil || proof.Verdict != checker.Safe {
 		return "forgotten"
 	}
-	reference := interpreter.Check(p.Tree, interpreter.Options{Ranks: true, Properties: append([]string{}, invariants...), MaxStates: maxStates})
+	reference := oracle.Check(p.Tree, oracle.Options{Ranks: true, Properties: append([]string{}, invariants...), MaxStates: maxStates})
 	for _, q := range reference.Properties {
-		if q.Decision == interpreter.Violated {
+		if q.Decision == oracle.Violated {
 			t.Fatalf("the interpreter violates %s, which was proved\n%s", q.Name, model)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 )
 
@@ -51,8 +51,8 @@ func TestProofsAgree(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%v\n%s", err, sized(n))
 			}
-			for _, q := range interpreter.Check(p.Model, interpreter.Options{Ranks: true, Properties: p.Properties, MaxStates: 50}).Properties {
-				if q.Decision == interpreter.Violated && q.Kind != "liveness" {
+			for _, q := range oracle.Check(p.Model, oracle.Options{Ranks: true, Properties: p.Properties, MaxStates: 50}).Properties {
+				if q.Decision == oracle.Violated && q.Kind != "liveness" {
 					t.Errorf("seed %d: the proof is %v and misses a violation of %s\n%s", seed, res.Verdict, q.Name, sized(n))
 				}
 			}
@@ -76,7 +76,7 @@ func TestFairChecksAgree(t *testing.T) {
 		if got == checker.Undecided {
 			return "undecided"
 		}
-		g, _ := interpreter.Explore(p.Model, interpreter.Options{Ranks: true}, 100)
+		g, _ := oracle.Explore(p.Model, oracle.Options{Ranks: true}, 100)
 		if want := violatesLeadsTo(p, g); want != (got == checker.Violated) {
 			t.Errorf("seed %d: %v, but the interpreter's graph has a fair violation: %t\n%s", seed, got, want, text)
 		}
@@ -86,7 +86,7 @@ func TestFairChecksAgree(t *testing.T) {
 
 // violatesLeadsTo shrinks the states without the goal to those from which a run can
 // stay among them and be fair to every action, and looks for the trigger there.
-func violatesLeadsTo(p *plan.Plan, g *interpreter.Graph) bool {
+func violatesLeadsTo(p *plan.Plan, g *oracle.Graph) bool {
 	tokens, optional := map[string]bool{}, map[string]bool{}
 	for _, r := range p.Model.Rules {
 		optional[r.Title] = r.Ann.Optional
@@ -94,7 +94,7 @@ func violatesLeadsTo(p *plan.Plan, g *interpreter.Graph) bool {
 			tokens[q.Name] = q.Type.Ordinal
 		}
 	}
-	actions := map[string][]interpreter.GraphEdge{}
+	actions := map[string][]oracle.GraphEdge{}
 	for _, e := range g.Edges {
 		if optional[e.Step.Rule] {
 			continue
@@ -111,7 +111,7 @@ func violatesLeadsTo(p *plan.Plan, g *interpreter.Graph) bool {
 		for edges := range maps.Values(actions) {
 			fair := slices.Clone(waiting)
 			for _, e := range edges {
-				fair[e.From] = slices.ContainsFunc(edges, func(f interpreter.GraphEdge) bool { return f.From == e.From && waiting[f.From] && waiting[f.To] })
+				fair[e.From] = slices.ContainsFunc(edges, func(f oracle.GraphEdge) bool { return f.From == e.From && waiting[f.From] && waiting[f.To] })
 			}
 			for range g.States {
 				for i := range g.Edges {

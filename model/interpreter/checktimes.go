@@ -20,12 +20,12 @@ import (
 // it or without a clock, or time that passes although an instance is due, be
 // it one that the run fires or not. Arithmetic is exact.
 func (run *Run) CheckTimes(delay func(*syntax.Rule) murphi.Delay, times []*big.Rat) error {
-	steps := run.path[1:]
+	steps := run.Path[1:]
 	if len(times) != len(steps) {
 		return fmt.Errorf("%d times for %d steps", len(times), len(steps))
 	}
-	w := &watch{run: run, timer: newTimer(run.machine), delay: delay, now: new(big.Rat)}
-	w.look(run.path[0].after, nil)
+	w := &watch{run: run, ClockSet: NewClockSet(run.Machine), delay: delay, now: new(big.Rat)}
+	w.look(run.Path[0].After, nil)
 	for i, step := range steps {
 		if times[i] == nil {
 			return fmt.Errorf("step %d has no time", i+1)
@@ -43,19 +43,19 @@ func (run *Run) CheckTimes(delay func(*syntax.Rule) murphi.Delay, times []*big.R
 
 // watch follows the clocks along a run.
 type watch struct {
-	*timer
+	*ClockSet
 	run    *Run
 	delay  func(*syntax.Rule) murphi.Delay
 	now    *big.Rat
-	moment *moment
+	moment *Moment
 	since  map[int]*big.Rat // when the clocks that run were 0
 }
 
 // look takes in a state. Clocks that ran before go on, but for those restarted.
-func (w *watch) look(cells []cell, restarted []int) {
-	w.moment = w.timer.moment(cells)
+func (w *watch) look(cells []Cell, restarted []int) {
+	w.moment = w.ClockSet.Moment(cells)
 	since := map[int]*big.Rat{}
-	for _, c := range w.moment.running {
+	for _, c := range w.moment.Running {
 		since[c] = w.now
 		if from, ran := w.since[c]; ran && !slices.Contains(restarted, c) {
 			since[c] = from
@@ -72,10 +72,10 @@ func (w *watch) wait(until *big.Rat) error {
 	case -1:
 		return fmt.Errorf("the time is %s, which is before %s", timeText(until), timeText(w.now))
 	}
-	for _, t := range w.moment.tries {
-		latest := w.delay(w.model.Rules[t.Rule]).Latest
-		from, runs := w.since[t.clock]
-		if latest == nil || !runs || t.dropped() {
+	for _, t := range w.moment.Tries {
+		latest := w.delay(w.Model.Rules[t.Rule]).Latest
+		from, runs := w.since[t.Clock]
+		if latest == nil || !runs || t.Dropped() {
 			continue
 		}
 		due := new(big.Rat).Add(from, latest)
@@ -85,16 +85,16 @@ func (w *watch) wait(until *big.Rat) error {
 		if due.Cmp(w.now) < 0 {
 			due = w.now // its guard came true late
 		}
-		return fmt.Errorf("the time is %s, but %s was due at %s", timeText(until), w.instance(t.clock), timeText(due))
+		return fmt.Errorf("the time is %s, but %s was due at %s", timeText(until), w.instance(t.Clock), timeText(due))
 	}
 	w.now = until
 	return nil
 }
 
 // step takes a step of the run now.
-func (w *watch) step(f fired) error {
-	c := w.clock(f.rule, f.values)
-	if earliest := w.delay(f.rule).Earliest; earliest.Sign() > 0 {
+func (w *watch) step(f Fired) error {
+	c := w.Number(f.Rule, f.Values)
+	if earliest := w.delay(f.Rule).Earliest; earliest.Sign() > 0 {
 		from, runs := w.since[c]
 		if !runs {
 			return fmt.Errorf("%s fires without a clock, but has a minimum delay of %s", w.instance(c), timeText(earliest))
@@ -103,14 +103,14 @@ func (w *watch) step(f fired) error {
 			return fmt.Errorf("%s fires at %s, but cannot fire before %s", w.instance(c), timeText(w.now), timeText(at))
 		}
 	}
-	w.look(f.after, w.restarts(f.rule, f.values, f.before))
+	w.look(f.After, w.Restarts(f.Rule, f.Values, f.Before))
 	return nil
 }
 
 // instance names what a clock belongs to: "rule Renew(c1)".
 func (w *watch) instance(c int) string {
-	args := w.run.clockArgs(w.clocks[c])
-	text := "rule " + w.clocks[c].rule.Title
+	args := w.run.ClockArgs(w.Clocks[c])
+	text := "rule " + w.Clocks[c].Rule.Title
 	if args == nil {
 		return text
 	}

@@ -1,8 +1,11 @@
-package interpreter
+package interpreter_test
 
 import (
 	"fmt"
 	"testing"
+
+	"lockcheck/model/interpreter/oracle"
+	"lockcheck/model/interpreter/runtest"
 )
 
 // late asks whether A can be put off until its guard has held for a while.
@@ -116,49 +119,49 @@ cover "late" late;
 func TestClocks(t *testing.T) {
 	for _, row := range []struct {
 		what, text string
-		bounds     bounds
+		bounds     runtest.Bounds
 		covers     string // and the fewest events to each
 	}{
 		{"runs while the guard is false: due at once",
-			with(late, "WHILE", "while !a"), bounds{"Go": {5, 5}, "A": {1, 1}, "Late": {1, inf}}, "late -1"},
+			runtest.With(late, "WHILE", "while !a"), runtest.Bounds{"Go": {5, 5}, "A": {1, 1}, "Late": {1, runtest.Inf}}, "late -1"},
 		{"runs while the guard is false: due soon",
-			with(late, "WHILE", "while !a"), bounds{"Go": {2, 2}, "A": {5, 5}, "Late": {3, inf}}, "late 2"},
+			runtest.With(late, "WHILE", "while !a"), runtest.Bounds{"Go": {2, 2}, "A": {5, 5}, "Late": {3, runtest.Inf}}, "late 2"},
 		{"runs while the guard is false: not put off",
-			with(late, "WHILE", "while !a"), bounds{"Go": {2, 2}, "A": {5, 5}, "Late": {4, inf}}, "late -1"},
+			runtest.With(late, "WHILE", "while !a"), runtest.Bounds{"Go": {2, 2}, "A": {5, 5}, "Late": {4, runtest.Inf}}, "late -1"},
 		{"runs from the guard on",
-			with(late, "WHILE", ""), bounds{"Go": {5, 5}, "A": {1, 1}, "Late": {1, inf}}, "late 2"},
-		{"does not run: not forced", aside, bounds{"A": {0, 0}, "Late": {9, inf}}, "a 1, late 1"},
-		{"does not run: may not fire", aside, bounds{"A": {1, 1}, "Late": {9, inf}}, "a -1, late 1"},
+			runtest.With(late, "WHILE", ""), runtest.Bounds{"Go": {5, 5}, "A": {1, 1}, "Late": {1, runtest.Inf}}, "late 2"},
+		{"does not run: not forced", aside, runtest.Bounds{"A": {0, 0}, "Late": {9, runtest.Inf}}, "a 1, late 1"},
+		{"does not run: may not fire", aside, runtest.Bounds{"A": {1, 1}, "Late": {9, runtest.Inf}}, "a -1, late 1"},
 		{"is restarted by a step, and only that of the instance",
-			restarted, bounds{"End": {3, 3}, "Kick": {2, 2}, "Late": {4, inf}}, "first late 3, second late -1"},
+			restarted, runtest.Bounds{"End": {3, 3}, "Kick": {2, 2}, "Late": {4, runtest.Inf}}, "first late 3, second late -1"},
 		{"is restarted, and runs on",
-			restarted, bounds{"End": {3, 3}, "Kick": {2, 2}, "Late": {6, inf}}, "first late -1, second late -1"},
-		{"restarts when it fires, too early", beats, bounds{"Beat": {2, 2}, "Stop": {0, 5}}, "two 2, three -1"},
-		{"restarts when it fires", beats, bounds{"Beat": {2, 2}, "Stop": {0, 6}}, "two 2, three 3"},
+			restarted, runtest.Bounds{"End": {3, 3}, "Kick": {2, 2}, "Late": {6, runtest.Inf}}, "first late -1, second late -1"},
+		{"restarts when it fires, too early", beats, runtest.Bounds{"Beat": {2, 2}, "Stop": {0, 5}}, "two 2, three -1"},
+		{"restarts when it fires", beats, runtest.Bounds{"Beat": {2, 2}, "Stop": {0, 6}}, "two 2, three 3"},
 		{"starts anew with the guard",
-			with(switched, "WHILE", ""), bounds{"A": {3, 3}, "Late": {9, inf}, "Switch": {2, 2}}, "late 5"},
+			runtest.With(switched, "WHILE", ""), runtest.Bounds{"A": {3, 3}, "Late": {9, runtest.Inf}, "Switch": {2, 2}}, "late 5"},
 		{"goes on without the guard",
-			with(switched, "WHILE", "while !a"), bounds{"A": {3, 3}, "Late": {9, inf}, "Switch": {2, 2}}, "late -1"},
-		{"is one for all tokens", minted, bounds{"Mint": {4, 4}, "Take": {5, 5}, "Late": {6, inf}, "Use": {2, 2}, "Stop": {0, 7}}, "late -1, two uses -1"},
-		{"is one for all tokens, at the bounds", minted, bounds{"Mint": {4, 4}, "Take": {5, 5}, "Late": {5, inf}, "Use": {2, 2}, "Stop": {0, 8}}, "late 2, two uses 4"},
-		{"is between all bounds", meeting, bounds{"Two": {2, 2}, "Three": {3, 3}, "Over": {0, 0}}, "met 4"},
-		{"is never there", meeting, bounds{"Two": {4, 4}, "Three": {3, 3}, "Over": {0, 0}}, "met -1"},
-		{"adds to another", added, bounds{"First": {0, 2}, "Second": {0, 3}, "Expire": {5, inf}}, "late 3"},
-		{"adds to another, not enough", added, bounds{"First": {0, 2}, "Second": {0, 3}, "Expire": {6, inf}}, "late -1"},
+			runtest.With(switched, "WHILE", "while !a"), runtest.Bounds{"A": {3, 3}, "Late": {9, runtest.Inf}, "Switch": {2, 2}}, "late -1"},
+		{"is one for all tokens", minted, runtest.Bounds{"Mint": {4, 4}, "Take": {5, 5}, "Late": {6, runtest.Inf}, "Use": {2, 2}, "Stop": {0, 7}}, "late -1, two uses -1"},
+		{"is one for all tokens, at the bounds", minted, runtest.Bounds{"Mint": {4, 4}, "Take": {5, 5}, "Late": {5, runtest.Inf}, "Use": {2, 2}, "Stop": {0, 8}}, "late 2, two uses 4"},
+		{"is between all bounds", meeting, runtest.Bounds{"Two": {2, 2}, "Three": {3, 3}, "Over": {0, 0}}, "met 4"},
+		{"is never there", meeting, runtest.Bounds{"Two": {4, 4}, "Three": {3, 3}, "Over": {0, 0}}, "met -1"},
+		{"adds to another", added, runtest.Bounds{"First": {0, 2}, "Second": {0, 3}, "Expire": {5, runtest.Inf}}, "late 3"},
+		{"adds to another, not enough", added, runtest.Bounds{"First": {0, 2}, "Second": {0, 3}, "Expire": {6, runtest.Inf}}, "late -1"},
 		{"does not run when an assume drops the step",
-			with(assumed, "WHILE", ""), bounds{"A": {2, 2}, "B": {9, 9}, "Late": {9, inf}}, "a 2, late 1, tried 2"},
+			runtest.With(assumed, "WHILE", ""), runtest.Bounds{"A": {2, 2}, "B": {9, 9}, "Late": {9, runtest.Inf}}, "a 2, late 1, tried 2"},
 		{"runs when an assume does not drop the step",
-			with(assumed, "WHILE", ""), bounds{"A": {2, 2}, "B": {3, 3}, "Late": {5, inf}}, "a 2, late 2, tried 2"},
+			runtest.With(assumed, "WHILE", ""), runtest.Bounds{"A": {2, 2}, "B": {3, 3}, "Late": {5, runtest.Inf}}, "a 2, late 2, tried 2"},
 		{"runs when an assume does not drop the step, not put off",
-			with(assumed, "WHILE", ""), bounds{"A": {2, 2}, "B": {3, 3}, "Late": {6, inf}}, "a 2, late -1, tried 2"},
+			runtest.With(assumed, "WHILE", ""), runtest.Bounds{"A": {2, 2}, "B": {3, 3}, "Late": {6, runtest.Inf}}, "a 2, late -1, tried 2"},
 		{"runs when an assume drops the step, which is not forced then",
-			with(assumed, "WHILE", "--! delay [0, 0] while !a\n"), bounds{"A": {2, 2}, "B": {3, 3}, "Late": {3, inf}}, "a 2, late 1, tried 1"},
-		{"is not needed to try in vain", with(assumed, "WHILE", ""), bounds{"A": {0, 2}, "B": {3, 3}, "Late": {5, inf}}, "a 2, late 2, tried 1"},
+			runtest.With(assumed, "WHILE", "--! delay [0, 0] while !a\n"), runtest.Bounds{"A": {2, 2}, "B": {3, 3}, "Late": {3, runtest.Inf}}, "a 2, late 1, tried 1"},
+		{"is not needed to try in vain", runtest.With(assumed, "WHILE", ""), runtest.Bounds{"A": {0, 2}, "B": {3, 3}, "Late": {5, runtest.Inf}}, "a 2, late 2, tried 1"},
 	} {
 		for _, ranks := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s/ranks %v", row.what, ranks), func(t *testing.T) {
 				got := ""
-				for i, c := range row.bounds.check(t, NewTicks(load(t, row.text), ranks, nil)).Covers {
+				for i, c := range row.bounds.Check(t, oracle.NewTicks(runtest.Load(t, row.text), ranks, nil)).Covers {
 					if i > 0 {
 						got += ", "
 					}

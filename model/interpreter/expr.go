@@ -127,7 +127,7 @@ func (r *run) overflow(e syntax.Expr) {
 }
 
 func (r *run) binary(e *syntax.Binary) int64 {
-	if r.top[e] && (r.ranks || r.pastTop) {
+	if r.top[e] && (r.Ranks || r.pastTop) {
 		return 1
 	}
 	switch e.Op {

@@ -1,10 +1,13 @@
-package interpreter
+package interpreter_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
+	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
+	"lockcheck/model/interpreter/runtest"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -85,10 +88,10 @@ func TestRunTimeFailures(t *testing.T) {
 	} {
 		t.Run(row.body, func(t *testing.T) {
 			text := failing + "rule \"bad\" begin " + row.body + " end;"
-			m := load(t, text)
-			o := Check(m, Options{})
+			m := runtest.Load(t, text)
+			o := oracle.Check(m, oracle.Options{})
 			for _, p := range o.Properties {
-				if p.Decision != Violated {
+				if p.Decision != oracle.Violated {
 					continue
 				}
 				f := p.Trace.Failure
@@ -106,7 +109,7 @@ func TestRunTimeFailures(t *testing.T) {
 }
 
 func TestJustInsideTheLimitsNothingFails(t *testing.T) {
-	m := load(t, `
+	m := runtest.Load(t, `
 var x: 0..1000;
 function down(n: 0..1000): 0..1000; begin if n = 1 then return 0; end; return down(n - 1); end;
 startstate begin
@@ -115,7 +118,7 @@ startstate begin
 end;
 rule "deep" x = 0 ==> begin x := down(1000); end;
 `)
-	if p := Check(m, Options{}).property(t, "no-run-time-error"); p.Decision != Holds {
+	if p := runtest.Property(t, oracle.Check(m, oracle.Options{}), "no-run-time-error"); p.Decision != oracle.Holds {
 		t.Errorf("got %+v", p.Trace.Failure)
 	}
 }
@@ -140,13 +143,13 @@ func TestWhereFailuresBelong(t *testing.T) {
 		{"an assert by its place", "\nrule x < 5 ==> begin assert x < 3; end;", "assert at model:4", 4, 5},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			m := load(t, "\nvar x, y: 0..9;\nstartstate begin x := 0; y := 0; end; rule x < 4 ==> begin x := x + 1; end; invariant \"open\" x != 99;"+row.text)
-			o := Check(m, Options{})
-			p := o.property(t, row.property)
-			if p.Decision != Violated || p.Depth != row.depth || o.States != row.states {
+			m := runtest.Load(t, "\nvar x, y: 0..9;\nstartstate begin x := 0; y := 0; end; rule x < 4 ==> begin x := x + 1; end; invariant \"open\" x != 99;"+row.text)
+			o := oracle.Check(m, oracle.Options{})
+			p := runtest.Property(t, o, row.property)
+			if p.Decision != oracle.Violated || p.Depth != row.depth || o.States != row.states {
 				t.Errorf("got %+v with %d states, want depth %d and %d states", p, o.States, row.depth, row.states)
 			}
-			run, err := Replay(m, p.Trace.Start, p.Trace.Steps, false)
+			run, err := interpreter.Replay(m, p.Trace.Start, p.Trace.Steps, false)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -161,7 +164,7 @@ func TestWhereFailuresBelong(t *testing.T) {
 // A property that fails at run time is neither false nor reached; the others
 // are evaluated all the same.
 func TestEachPropertyIsEvaluatedByItself(t *testing.T) {
-	m := load(t, `
+	m := runtest.Load(t, `
 var x, y: 0..9;
 startstate begin x := 0; y := 0; end;
 invariant "failing" 1 / y = 1;
@@ -169,10 +172,10 @@ cover "failing" 1 / y = 1;
 invariant "false" x = 1;
 cover "reached" x = 0;
 `)
-	o := Check(m, Options{})
+	o := oracle.Check(m, oracle.Options{})
 	var got []string
 	for _, p := range o.Properties {
-		got = append(got, fmt.Sprint(p.Name, " ", p.Decision == Violated))
+		got = append(got, fmt.Sprint(p.Name, " ", p.Decision == oracle.Violated))
 	}
 	if got, want := fmt.Sprint(got, o.Covers), "[failing false false true no-run-time-error true] [{failing false 0} {reached true 0}]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
@@ -184,9 +187,16 @@ func TestAnAssumeThatBreaksAStartStateIsAnErrorOfTheModel(t *testing.T) {
 		"startstate begin x := 9; end; assume x < 9;",
 		"startstate begin assume 9 < 9; end;",
 	} {
-		o := Check(load(t, "var x: 0..9; startstate begin x := 0; end; "+text), Options{})
+		o := oracle.Check(runtest.Load(t, "var x: 0..9; startstate begin x := 0; end; "+text), oracle.Options{})
 		if o.Spec == nil || o.Spec.Failure.Kind != murphi.AssumeFailedAtStart || o.Spec.Start.Rule != 1 {
 			t.Errorf("%s: got %+v", text, o.Spec)
 		}
+	}
+}
+
+func TestInstancesDoNotCountAsInstructions(t *testing.T) {
+	m := runtest.Load(t, "var x: boolean; startstate x := true end; ruleset a: 1..1024; b: 1..1024 do rule x ==> x := false end end;")
+	if n := len(interpreter.NewMachine(m, false).Instances(m.Rules[0], make([]interpreter.Cell, 1))); n != 1<<20 {
+		t.Errorf("got %d instances", n)
 	}
 }

@@ -29,8 +29,8 @@ func (run *Run) Plan() []Planned {
 	var all []Planned
 	for i, s := range run.Steps {
 		p := Planned{Rule: s.Rule, Args: s.Args}
-		if run.machine.ranks {
-			p.values = run.path[i+1].values
+		if run.Machine.Ranks {
+			p.values = run.Path[i+1].Values
 		}
 		all = append(all, p)
 	}
@@ -81,21 +81,21 @@ type Followed struct {
 //
 // An error means that there is no such start state.
 func Follow(m *syntax.Model, start Step, schedule []Planned, ranks bool) (*Followed, error) {
-	x := newMachine(m, ranks)
-	f := &follower{Run: &Run{machine: x}, names: newPrinter(x, nil)}
-	first, err := f.fire(m.Starts, start, make([]cell, x.cells))
+	x := NewMachine(m, ranks)
+	f := &follower{Run: &Run{Machine: x}, names: NewPrinter(x, nil)}
+	first, err := f.fire(m.Starts, start, x.Undefined())
 	if err != nil {
 		return nil, fmt.Errorf("start state: %w", err)
 	}
-	f.path = []fired{first}
+	f.Path = []Fired{first}
 	all := &Followed{Run: f.Run}
 	var doubts []doubt
 	for i, p := range schedule {
 		b := Became{Fate: Skipped, Step: -1}
 		next, fate, doubt := f.follow(p)
 		if fate != Skipped {
-			b = Became{Fate: fate, Step: len(f.path) - 1}
-			f.path = append(f.path, next)
+			b = Became{Fate: fate, Step: len(f.Path) - 1}
+			f.Path = append(f.Path, next)
 			all.Index = append(all.Index, i)
 		}
 		all.Became, doubts = append(all.Became, b), append(doubts, doubt)
@@ -112,7 +112,7 @@ func Follow(m *syntax.Model, start Step, schedule []Planned, ranks bool) (*Follo
 // follower is a run in the making.
 type follower struct {
 	*Run
-	names *printer // of values other than ordinals
+	names *Printer // of values other than ordinals
 }
 
 // doubt is why no rule of the wanted title took a step: its guard, if rule is
@@ -120,27 +120,27 @@ type follower struct {
 type doubt struct {
 	rule   *syntax.Rule
 	values []int64
-	state  []cell
+	state  []Cell
 	reason string
 }
 
 // follow finds the step that a planned one means now. The doubt is of interest
 // unless it is taken.
-func (f *follower) follow(p Planned) (fired, Fate, doubt) {
-	state := f.path[len(f.path)-1].after
+func (f *follower) follow(p Planned) (Fired, Fate, doubt) {
+	state := f.Path[len(f.Path)-1].After
 	if f.Failure != nil {
-		return fired{}, Skipped, doubt{reason: "the run has failed: " + f.Failure.Detail}
+		return Fired{}, Skipped, doubt{reason: "the run has failed: " + f.Failure.Detail}
 	}
 	var titled, others []*syntax.Rule
-	for _, r := range f.machine.model.Rules {
+	for _, r := range f.Machine.Model.Rules {
 		if r.Title == p.Rule {
 			titled = append(titled, r)
 		}
 	}
 	if titled == nil {
-		return fired{}, Skipped, doubt{reason: "there is no rule " + p.Rule}
+		return Fired{}, Skipped, doubt{reason: "there is no rule " + p.Rule}
 	}
-	for _, r := range f.machine.model.Rules {
+	for _, r := range f.Machine.Model.Rules {
 		if r.Title != p.Rule && r.Ann.Line != "" && slices.ContainsFunc(titled, func(t *syntax.Rule) bool { return t.Ann.Line == r.Ann.Line }) {
 			others = append(others, r)
 		}
@@ -152,14 +152,14 @@ func (f *follower) follow(p Planned) (fired, Fate, doubt) {
 	if next, _, ok := f.first(others, p, state); ok {
 		return next, TakenOtherwise, d
 	}
-	return fired{}, Skipped, d
+	return Fired{}, Skipped, d
 }
 
 // first takes the step by the first of the rules that is enabled. If there is
 // none, it says what keeps a rule from it: the first one whose false conjunct
 // depends on the state, since a rule that constants rule out is beside the
 // point.
-func (f *follower) first(rules []*syntax.Rule, p Planned, state []cell) (fired, doubt, bool) {
+func (f *follower) first(rules []*syntax.Rule, p Planned, state []Cell) (Fired, doubt, bool) {
 	var best doubt
 	found := false
 	for _, r := range rules {
@@ -171,7 +171,7 @@ func (f *follower) first(rules []*syntax.Rule, p Planned, state []cell) (fired, 
 			continue
 		}
 		step := Step{r.Index, args}
-		next, err := f.fire(f.machine.model.Rules, step, state)
+		next, err := f.fire(f.Machine.Model.Rules, step, state)
 		if err == nil {
 			return next, doubt{}, true
 		}
@@ -181,7 +181,7 @@ func (f *follower) first(rules []*syntax.Rule, p Planned, state []cell) (fired, 
 		d := doubt{reason: err.Error()}
 		if r.Off && r.Ann.Fault != nil {
 			d.reason = "the fault " + r.Ann.Fault.Kind + " is switched off"
-		} else if values, ok := f.machine.resolve(r, args, state); ok {
+		} else if values, ok := f.Machine.Resolve(r, args, state); ok {
 			if why, ok := f.names.whyNot(r, values, state); ok {
 				d = doubt{rule: r, values: values, state: state}
 				found = len(why.Values) > 0
@@ -191,15 +191,15 @@ func (f *follower) first(rules []*syntax.Rule, p Planned, state []cell) (fired, 
 			best = d
 		}
 	}
-	return fired{}, best, false
+	return Fired{}, best, false
 }
 
 // arguments returns the arguments of a rule that mean the same as planned.
-func (f *follower) arguments(rule *syntax.Rule, p Planned, state []cell) ([]int64, error) {
+func (f *follower) arguments(rule *syntax.Rule, p Planned, state []Cell) ([]int64, error) {
 	if len(p.Args) != len(rule.Params) {
 		return nil, fmt.Errorf("wrong number of arguments for %s: got %d", rule.Title, len(p.Args))
 	}
-	r := f.machine.run(state)
+	r := f.Machine.run(state)
 	var args []int64
 	for i, q := range rule.Params {
 		a := p.Args[i]
@@ -207,7 +207,7 @@ func (f *follower) arguments(rule *syntax.Rule, p Planned, state []cell) ([]int6
 			return nil, fmt.Errorf("parameter %d of %s is %s, not %s", i+1, rule.Title, q.Name, a.Name)
 		}
 		n, ok := f.names.parse(q.Type, a.Value)
-		if ok && f.machine.chooses(q) {
+		if ok && f.Machine.chooses(q) {
 			if p.values != nil {
 				n = p.values[i]
 			}
@@ -240,7 +240,7 @@ func (f *follower) explain(d doubt) (Why, string) {
 	if d.rule == nil {
 		return Why{}, d.reason
 	}
-	why, _ := f.printer.whyNot(d.rule, d.values, d.state)
+	why, _ := f.Printer.whyNot(d.rule, d.values, d.state)
 	return why, why.sentence()
 }
 
@@ -266,11 +266,11 @@ func (w Why) sentence() string {
 
 // whyNot says why the guard of an instance is false in a state; it reports
 // false if it holds there.
-func (p *printer) whyNot(rule *syntax.Rule, values []int64, state []cell) (why Why, ok bool) {
+func (p *Printer) whyNot(rule *syntax.Rule, values []int64, state []Cell) (why Why, ok bool) {
 	if rule.Guard == nil {
 		return Why{}, false
 	}
-	b := (&Run{machine: p.machine, printer: p, last: state}).blamer(rule, values)
+	b := (&Run{Machine: p.Machine, Printer: p, Last: state}).blamer(rule, values)
 	why.Expr = b.text(rule.Guard)
 	holds := false
 	early := attempt(func() {
@@ -280,7 +280,7 @@ func (p *printer) whyNot(rule *syntax.Rule, values []int64, state []cell) (why W
 		}
 	})
 	if early != nil {
-		why.Failure = early.failure
+		why.Failure = early.Failure
 	}
 	why.FalseConjunct, why.Values = b.conjunct, b.values
 	if why.FalseConjunct == "" {
@@ -291,7 +291,7 @@ func (p *printer) whyNot(rule *syntax.Rule, values []int64, state []cell) (why W
 
 // parse reads a value of a simple type as value prints it. Under ranks an
 // ordinal is read as the number of tokens minted up to it.
-func (p *printer) parse(t *syntax.Type, text string) (int64, bool) {
+func (p *Printer) parse(t *syntax.Type, text string) (int64, bool) {
 	switch {
 	case t.Kind == syntax.Enum:
 		i := slices.IndexFunc(t.Members, func(m *syntax.EnumMember) bool { return m.Name == text })
@@ -305,7 +305,7 @@ func (p *printer) parse(t *syntax.Type, text string) (int64, bool) {
 		return 0, false
 	}
 	n, ok := parseNumber(text)
-	if t.Ordinal && p.ranks {
+	if t.Ordinal && p.Ranks {
 		return n * stride, ok && n >= 0 && n < 1<<40
 	}
 	return n, ok && p.fits(t, n)

@@ -1,4 +1,4 @@
-package interpreter
+package interpreter_test
 
 import (
 	"fmt"
@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"lockcheck/model"
+	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/runtest"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -33,11 +35,11 @@ func spec(t *testing.T, file, faults string, params map[string]string) *syntax.M
 }
 
 // schedule reads "Ask(A) Expire(A) Free".
-func schedule(text string) []Planned {
-	var all []Planned
+func schedule(text string) []interpreter.Planned {
+	var all []interpreter.Planned
 	for _, word := range strings.Fields(text) {
 		name, args, _ := strings.Cut(strings.TrimSuffix(word, ")"), "(")
-		p := Planned{Rule: name}
+		p := interpreter.Planned{Rule: name}
 		if args != "" {
 			for _, a := range strings.Split(args, ",") {
 				p.Args = append(p.Args, model.Arg{Value: a})
@@ -48,9 +50,9 @@ func schedule(text string) []Planned {
 	return all
 }
 
-func follow(t *testing.T, m *syntax.Model, plan []Planned, ranks bool) *Followed {
+func follow(t *testing.T, m *syntax.Model, plan []interpreter.Planned, ranks bool) *interpreter.Followed {
 	t.Helper()
-	f, err := Follow(m, Step{}, plan, ranks)
+	f, err := interpreter.Follow(m, interpreter.Step{}, plan, ranks)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +60,7 @@ func follow(t *testing.T, m *syntax.Model, plan []Planned, ranks bool) *Followed
 		t.Fatalf("%d steps became %d; %d steps have %d places in the schedule", len(plan), len(f.Became), len(f.Run.Steps), len(f.Index))
 	}
 	for i, b := range f.Became {
-		if b.Fate == Skipped != (b.Step < 0) || b.Fate != Skipped && f.Index[b.Step] != i {
+		if b.Fate == interpreter.Skipped != (b.Step < 0) || b.Fate != interpreter.Skipped && f.Index[b.Step] != i {
 			t.Errorf("step %d became %+v, but the run says %v", i+1, b, f.Index)
 		}
 	}
@@ -66,13 +68,13 @@ func follow(t *testing.T, m *syntax.Model, plan []Planned, ranks bool) *Followed
 }
 
 // fates tells what became of the steps that were not simply taken.
-func (f *Followed) fates(plan []Planned) string {
+func fates(f *interpreter.Followed, plan []interpreter.Planned) string {
 	var lines []string
 	for i, b := range f.Became {
 		switch b.Fate {
-		case TakenOtherwise:
+		case interpreter.TakenOtherwise:
 			lines = append(lines, fmt.Sprintf("%d %s becomes %s: %s", i+1, plan[i], f.Run.Steps[b.Step], b.Reason))
-		case Skipped:
+		case interpreter.Skipped:
 			lines = append(lines, fmt.Sprintf("%d %s: %s", i+1, plan[i], b.Reason))
 		}
 	}
@@ -104,7 +106,7 @@ func TestAScheduleIsFollowedWithAGuardOn(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			f := follow(t, spec(t, "ttl.murphi", row.faults, row.params), plan, row.ranks)
-			if got := f.fates(plan); got != row.want {
+			if got := fates(f, plan); got != row.want {
 				t.Errorf("got\n%s\nwant\n%s", got, row.want)
 			}
 		})
@@ -112,7 +114,7 @@ func TestAScheduleIsFollowedWithAGuardOn(t *testing.T) {
 }
 
 func TestWhatKeepsAPlannedStepFromBeingTaken(t *testing.T) {
-	m := load(t, demo+`
+	m := runtest.Load(t, demo+`
 ruleset c: client do
   rule "Two" false ==> begin end;
   rule "Two" at[c].phase = busy & last > 0 ==> begin end;
@@ -138,15 +140,15 @@ rule "Reset" --! line S1
 	} {
 		plan := schedule(row.plan)
 		f := follow(t, m, plan, true)
-		if got := f.fates(plan); got != row.want {
+		if got := fates(f, plan); got != row.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", row.plan, got, row.want)
 		}
 	}
-	named := []Planned{{Rule: "Take", Args: []model.Arg{{Name: "d", Value: "c1"}}}}
-	if got := follow(t, m, named, true).fates(named); got != "1 Take(c1): parameter 1 of Take is c, not d" {
+	named := []interpreter.Planned{{Rule: "Take", Args: []model.Arg{{Name: "d", Value: "c1"}}}}
+	if got := fates(follow(t, m, named, true), named); got != "1 Take(c1): parameter 1 of Take is c, not d" {
 		t.Errorf("an argument of another name: got %q", got)
 	}
-	if _, err := Follow(m, Step{Rule: 7}, nil, true); fmt.Sprint(err) != "start state: there is no rule 7" {
+	if _, err := interpreter.Follow(m, interpreter.Step{Rule: 7}, nil, true); fmt.Sprint(err) != "start state: there is no rule 7" {
 		t.Errorf("got %v", err)
 	}
 }
@@ -164,11 +166,11 @@ ruleset t: token do
   rule "Below" t < x & t > 0 ==> begin if !FORGETS then y := t; end; end;
   rule "Use" t > 0 ==> begin z := t; end;
 end;`
-	run := replay(t, load(t, fmt.Sprintf(text, "false")), Step{0, nil}, Step{1, []int64{1}}, Step{2, []int64{2}}, Step{2, []int64{5}})
+	run := runtest.Replay(t, runtest.Load(t, fmt.Sprintf(text, "false")), interpreter.Step{Rule: 0, Args: nil}, interpreter.Step{Rule: 1, Args: []int64{1}}, interpreter.Step{Rule: 2, Args: []int64{2}}, interpreter.Step{Rule: 2, Args: []int64{5}})
 	plan := run.Plan()
 	for _, forgets := range []string{"false", "true"} {
-		f := follow(t, load(t, fmt.Sprintf(text, forgets)), plan, true)
-		if got := fmt.Sprint(f.Run.Plan(), f.fates(plan)); got != "[Mint Below(1) Use(1) Use(3)]" {
+		f := follow(t, runtest.Load(t, fmt.Sprintf(text, forgets)), plan, true)
+		if got := fmt.Sprint(f.Run.Plan(), fates(f, plan)); got != "[Mint Below(1) Use(1) Use(3)]" {
 			t.Errorf("forgets %s: got %v", forgets, got)
 		}
 	}

@@ -19,14 +19,14 @@ func (r *run) noteAssignment(s syntax.Stmt) {
 // statement reads.
 func (run *Run) blameLowering() {
 	counters := run.tokensReadLast(run.failed)
-	for _, step := range run.path[1:] {
-		r := run.machine.run(slices.Clone(step.before))
+	for _, step := range run.Path[1:] {
+		r := run.Machine.run(slices.Clone(step.Before))
 		before := slices.Clone(r.state)
 		r.assigned = func(s syntax.Stmt) {
 			for _, i := range counters {
 				if r.state[i].n < before[i].n {
 					run.Failure.Lowered = s.Place()
-					run.Failure.Counter = run.printer.variable(i, before[i]).Path
+					run.Failure.Counter = run.Printer.variable(i, before[i]).Path
 				}
 			}
 			copy(before, r.state)
@@ -39,8 +39,8 @@ func (run *Run) blameLowering() {
 }
 
 // tokensReadLast returns the positions of the ordinals that the last statement of a step reads.
-func (run *Run) tokensReadLast(step fired) (positions []int) {
-	r := run.machine.run(slices.Clone(step.before))
+func (run *Run) tokensReadLast(step Fired) (positions []int) {
+	r := run.Machine.run(slices.Clone(step.Before))
 	r.begins = func() { positions = nil }
 	r.read = func(p place) {
 		if i, inState := r.index(p); inState && p.typ.Ordinal {
@@ -52,9 +52,9 @@ func (run *Run) tokensReadLast(step fired) (positions []int) {
 }
 
 // repeat executes the body of a step again, until it ends or fails.
-func (r *run) repeat(step fired) {
+func (r *run) repeat(step Fired) {
 	attempt(func() {
-		r.enter(step.rule, step.values)
-		r.body(step.rule.Body)
+		r.enter(step.Rule, step.Values)
+		r.body(step.Rule.Body)
 	})
 }

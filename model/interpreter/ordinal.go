@@ -22,15 +22,15 @@ func (r *run) mint(e *syntax.Binary) int64 {
 				syntax.PrintExpr(e), r.token(v), r.token(n))
 		}
 	}
-	if r.ranks {
+	if r.Ranks {
 		return v + stride
 	}
 	return v + 1
 }
 
 // token prints an ordinal of one state.
-func (m *machine) token(n int64) string {
-	if m.ranks {
+func (m *Machine) token(n int64) string {
+	if m.Ranks {
 		return fmt.Sprint(float64(n) / stride)
 	}
 	return fmt.Sprint(n)
@@ -40,7 +40,7 @@ func (m *machine) token(n int64) string {
 // those of the state, and of the variables of all running calls.
 func (r *run) live(t *syntax.Type) []int64 {
 	var values []int64
-	note := func(c cell) {
+	note := func(c Cell) {
 		if c.defined && c.n != 0 {
 			values = append(values, c.n)
 		}
@@ -65,14 +65,14 @@ func (r *run) variable(v *syntax.VarDecl) place {
 	return place{v.Type, r.state[r.offset[v.Slot]:][:size(v.Type)]}
 }
 
-// reduce replaces, in place, the live values of every ordinal type by their
+// Reduce replaces, in place, the live values of every ordinal type by their
 // ranks: only their order is left.
-func (m *machine) reduce(state []cell) {
-	if !m.ranks {
+func (m *Machine) Reduce(state []Cell) {
+	if !m.Ranks {
 		return
 	}
 	r := m.run(state)
-	for _, t := range m.model.Ordinals {
+	for _, t := range m.Model.Ordinals {
 		live := r.live(t)
 		for _, i := range m.places[t] {
 			if c := &state[i]; c.defined && c.n != 0 {
@@ -84,7 +84,7 @@ func (m *machine) reduce(state []cell) {
 }
 
 // chooses reports whether q chooses an ordinal by its position.
-func (m *machine) chooses(q *syntax.Quantifier) bool { return m.ranks && q.Type.Ordinal }
+func (m *Machine) chooses(q *syntax.Quantifier) bool { return m.Ranks && q.Type.Ordinal }
 
 // at returns the ordinal at a position: 2i is the i-th live value, where 0 is
 // the first, and odd positions lie between two of them or beyond the last.

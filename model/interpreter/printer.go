@@ -10,9 +10,9 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// printer prints values, as the model names them, and the paths of variables.
-type printer struct {
-	*machine
+// Printer prints values, as the model names them, and the paths of variables.
+type Printer struct {
+	*Machine
 	paths   []string       // by cell of a state
 	types   []*syntax.Type // by cell of a state
 	history []bool         // by cell of a state
@@ -26,11 +26,11 @@ type ordinals struct {
 	between bool    // one was chosen between two others, so all print as their rank
 }
 
-// newPrinter returns a printer for a run. If the run chose ordinals between
+// NewPrinter returns a printer for a run. If the run chose ordinals between
 // others, all that occur in it are numbered in their order.
-func newPrinter(m *machine, all []fired) *printer {
-	p := &printer{machine: m, tokens: map[*syntax.Type]ordinals{}}
-	for _, v := range m.model.Vars {
+func NewPrinter(m *Machine, all []Fired) *Printer {
+	p := &Printer{Machine: m, tokens: map[*syntax.Type]ordinals{}}
+	for _, v := range m.Model.Vars {
 		p.path(v.Name, v.Type, v.History)
 		p.hidden = append(p.hidden, slices.Repeat([]bool{v.Hidden}, len(p.paths)-len(p.hidden))...)
 	}
@@ -38,11 +38,11 @@ func newPrinter(m *machine, all []fired) *printer {
 }
 
 // with returns a printer for p's run extended by steps. It does not change p.
-func (p *printer) with(steps ...fired) *printer {
+func (p *Printer) with(steps ...Fired) *Printer {
 	next := *p
 	next.tokens = maps.Clone(p.tokens)
 	add := func(t *syntax.Type, n int64) {
-		if !t.Ordinal || !p.ranks {
+		if !t.Ordinal || !p.Ranks {
 			return
 		}
 		seen := next.tokens[t]
@@ -54,20 +54,20 @@ func (p *printer) with(steps ...fired) *printer {
 		}
 	}
 	for _, f := range steps {
-		for i, c := range f.after {
+		for i, c := range f.After {
 			if c.defined {
 				add(p.types[i], c.n)
 			}
 		}
-		for i, q := range f.rule.Params {
-			add(q.Type, f.values[i])
+		for i, q := range f.Rule.Params {
+			add(q.Type, f.Values[i])
 		}
 	}
 	return &next
 }
 
 // path notes the paths of the simple variables in one variable.
-func (p *printer) path(name string, t *syntax.Type, history bool) {
+func (p *Printer) path(name string, t *syntax.Type, history bool) {
 	switch t.Kind {
 	case syntax.Record:
 		for _, f := range t.Fields {
@@ -76,7 +76,7 @@ func (p *printer) path(name string, t *syntax.Type, history bool) {
 	case syntax.Array:
 		lo, hi := t.Index.Bounds()
 		for n := lo; n <= hi; n++ {
-			p.path(name+"["+p.value(t.Index, n)+"]", t.Elem, history)
+			p.path(name+"["+p.Value(t.Index, n)+"]", t.Elem, history)
 		}
 	default:
 		p.paths = append(p.paths, name)
@@ -85,14 +85,14 @@ func (p *printer) path(name string, t *syntax.Type, history bool) {
 	}
 }
 
-// value prints a value of a simple type.
-func (p *printer) value(t *syntax.Type, n int64) string {
+// Value prints a value of a simple type.
+func (p *Printer) Value(t *syntax.Type, n int64) string {
 	switch {
 	case t.Kind == syntax.Enum:
 		return t.Members[n].Name
 	case t.Kind == syntax.Scalarset:
 		return p.scalar(t, n)
-	case t.Ordinal && p.ranks:
+	case t.Ordinal && p.Ranks:
 		if rank, ok := slices.BinarySearch(p.tokens[t].values, n); ok && p.tokens[t].between {
 			return fmt.Sprint(rank)
 		}
@@ -103,12 +103,12 @@ func (p *printer) value(t *syntax.Type, n int64) string {
 
 // scalar prints a scalarset value: its name, or the first letter of the type
 // and a number. Types that begin with the same letter keep their whole name.
-func (p *printer) scalar(t *syntax.Type, n int64) string {
+func (p *Printer) scalar(t *syntax.Type, n int64) string {
 	if t.Decl != nil && n < int64(len(t.Decl.Names)) {
 		return t.Decl.Names[n]
 	}
 	short := initial(t)
-	for _, other := range p.model.Scalarsets {
+	for _, other := range p.Model.Scalarsets {
 		if other != t && initial(other) == short {
 			return fmt.Sprint(strings.ToLower(scalarsetName(t)), n+1)
 		}
@@ -142,4 +142,9 @@ func traceType(t *syntax.Type) model.Type {
 		typ.Name = t.Decl.Name
 	}
 	return typ
+}
+
+// Variable returns the path of a state's i-th cell, its type, and whether it only records history.
+func (p *Printer) Variable(i int) (path string, t *syntax.Type, isHistory bool) {
+	return p.paths[i], p.types[i], p.history[i]
 }

@@ -13,13 +13,10 @@ import (
 // The lowest int64 means undefined. Under ranks, tokens count from 1.
 type Values = []int64
 
-// Renaming gives the image of each value of some scalarset types.
-type Renaming = map[*syntax.Type][]int64
-
 // Probe evaluates a model in single states, for comparison with its compiled form.
 type Probe struct {
-	machine       *machine
-	look          *look
+	machine       *Machine
+	look          *Look
 	forward, back Renaming
 	instances     map[*syntax.Rule][][]int64 // of the rules that choose no token
 }
@@ -37,8 +34,8 @@ const setupWork = 8
 
 // NewProbe returns a probe in the state where every variable is undefined.
 func NewProbe(m *syntax.Model, ranks bool) *Probe {
-	x := newMachine(m, ranks)
-	return &Probe{machine: x, look: x.look(make([]cell, x.cells)), instances: map[*syntax.Rule][][]int64{}}
+	x := NewMachine(m, ranks)
+	return &Probe{machine: x, look: x.Look(x.Undefined()), instances: map[*syntax.Rule][][]int64{}}
 }
 
 // Work measures the effort so far, in units of about one evaluated expression.
@@ -54,32 +51,32 @@ func (p *Probe) Enter(state Values, r Renaming) {
 			p.back[t][to] = int64(from)
 		}
 	}
-	p.look = &look{state: p.cellsOf(state, r), covered: map[int]bool{}, work: p.look.work}
+	p.look = &Look{State: p.cellsOf(state, r), Covered: map[int]bool{}, work: p.look.work}
 }
 
 // Rename returns the image of a state, with its tokens ranked.
 func (p *Probe) Rename(state Values, r Renaming) Values { return p.valuesOf(p.cellsOf(state, r)) }
 
-func (p *Probe) cellsOf(state Values, r Renaming) []cell {
-	cells := make([]cell, len(state))
+func (p *Probe) cellsOf(state Values, r Renaming) []Cell {
+	cells := make([]Cell, len(state))
 	for i, n := range state {
 		if n != math.MinInt64 {
-			cells[i] = cell{n, true}
+			cells[i] = Cell{n, true}
 		}
 	}
 	return p.normalize(cells, r)
 }
 
-func (p *Probe) normalize(cells []cell, r Renaming) []cell {
+func (p *Probe) normalize(cells []Cell, r Renaming) []Cell {
 	p.look.work += setupWork + len(cells)
-	p.machine.reduce(cells)
+	p.machine.Reduce(cells)
 	if len(r) == 0 {
 		return cells
 	}
-	return p.machine.renamed(cells, r)
+	return p.machine.Renamed(cells, r)
 }
 
-func (p *Probe) valuesOf(cells []cell) Values {
+func (p *Probe) valuesOf(cells []Cell) Values {
 	state := make(Values, len(cells))
 	for i, c := range cells {
 		state[i] = c.n
@@ -89,7 +86,7 @@ func (p *Probe) valuesOf(cells []cell) Values {
 	}
 	for _, places := range p.machine.places {
 		for _, i := range places {
-			if p.machine.ranks && cells[i].defined {
+			if p.machine.Ranks && cells[i].defined {
 				state[i] /= stride
 			}
 		}
@@ -102,7 +99,7 @@ func (p *Probe) Instances(r *syntax.Rule) [][]int64 {
 	if all, ok := p.instances[r]; ok {
 		return all
 	}
-	all := p.machine.instances(r, p.look.state)
+	all := p.machine.Instances(r, p.look.State)
 	if !slices.ContainsFunc(r.Params, p.machine.chooses) {
 		p.instances[r] = all
 	}
@@ -119,7 +116,7 @@ func (p *Probe) arguments(r *syntax.Rule, args []int64) []int64 {
 		}
 	}
 	if slices.ContainsFunc(r.Params, p.machine.chooses) {
-		args, _ = p.machine.resolve(r, args, p.look.state)
+		args, _ = p.machine.Resolve(r, args, p.look.State)
 	}
 	return args
 }
@@ -142,19 +139,19 @@ func (p *Probe) Attempts(rules []*syntax.Rule) iter.Seq[Attempt] {
 
 func (p *Probe) attempt(r *syntax.Rule, args []int64) Attempt {
 	a, values := Attempt{Step: Step{r.Index, args}}, p.arguments(r, args)
-	p.look.failure = nil
-	a.Enabled = r.Kind == syntax.StartState || p.machine.enabled(r, values, p.look)
+	p.look.Failure = nil
+	a.Enabled = r.Kind == syntax.StartState || p.machine.Enabled(r, values, p.look)
 	if !a.Enabled {
-		a.Failure = p.look.failure
+		a.Failure = p.look.Failure
 		return a
 	}
-	switch next, early := p.machine.fire(r, values, p.look); {
+	switch next, early := p.machine.Fire(r, values, p.look); {
 	case early == nil:
 		a.Next = p.valuesOf(p.normalize(next, p.back))
-	case early.failure == nil && r.Kind == syntax.StartState:
-		a.Failure = assumeFailedAtStart(early.assume)
+	case early.Failure == nil && r.Kind == syntax.StartState:
+		a.Failure = AssumeFailedAtStart(early.Assume)
 	default:
-		a.Failure = early.failure
+		a.Failure = early.Failure
 	}
 	return a
 }
@@ -162,9 +159,9 @@ func (p *Probe) attempt(r *syntax.Rule, args []int64) Attempt {
 // Evaluate returns the value of a condition in the scope of an instance. If the
 // evaluation ends early, the value is otherwise.
 func (p *Probe) Evaluate(e syntax.Expr, r *syntax.Rule, args []int64, otherwise bool) (bool, *murphi.Failure) {
-	holds, early := p.machine.property(&syntax.Rule{Scope: r.Scope, Expr: e}, p.arguments(r, args), p.look.state, p.look)
+	holds, early := p.machine.Property(&syntax.Rule{Scope: r.Scope, Expr: e}, p.arguments(r, args), p.look.State, p.look)
 	if early != nil {
-		return otherwise, early.failure
+		return otherwise, early.Failure
 	}
 	return holds, nil
 }

@@ -1,4 +1,4 @@
-package interpreter
+package interpreter_test
 
 import (
 	"fmt"
@@ -6,8 +6,9 @@ import (
 	"testing"
 
 	"lockcheck/model"
+	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/runtest"
 	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/syntax"
 )
 
 const demo = `
@@ -50,18 +51,9 @@ ruleset n: node do rule "Down" --! fault crash
   up[n] ==> begin up[n] := false; end; end;
 `
 
-func replay(t *testing.T, m *syntax.Model, steps ...Step) *Run {
-	t.Helper()
-	run, err := Replay(m, Step{}, steps, true)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return run
-}
-
 func TestReplayTellsARun(t *testing.T) {
-	m := load(t, demo)
-	run := replay(t, m, Step{0, []int64{1}}, Step{2, nil}, Step{3, []int64{0}}, Step{0, []int64{0}})
+	m := runtest.Load(t, demo)
+	run := runtest.Replay(t, m, interpreter.Step{Rule: 0, Args: []int64{1}}, interpreter.Step{Rule: 2, Args: nil}, interpreter.Step{Rule: 3, Args: []int64{0}}, interpreter.Step{Rule: 0, Args: []int64{0}})
 	var b strings.Builder
 	for _, s := range run.Steps {
 		fmt.Fprintf(&b, "%s %v actor %s fault %q line %q: %s\n", s.Rule, s.Args, s.Actor, s.Fault, s.Line, s.Say)
@@ -104,36 +96,36 @@ func orUndefined(s *string) string {
 }
 
 func TestReplayRefusesWhatIsNoRun(t *testing.T) {
-	m := load(t, demo+`
+	m := runtest.Load(t, demo+`
 rule "Drop" begin assume false; end;
 rule "Fail" begin error "no"; end;
 rule "Odd" 1 / (isundefined(owner) ? 0 : 1) = 1 ==> begin end;
 `)
-	take := Step{0, []int64{0}}
+	take := interpreter.Step{Rule: 0, Args: []int64{0}}
 	for _, row := range []struct {
 		want  string
-		steps []Step
+		steps []interpreter.Step
 	}{
-		{"step 1: there is no rule 9", []Step{{9, nil}}},
-		{"step 1: rule Take has no instance [7] here", []Step{{0, []int64{7}}}},
-		{"step 1: rule Take has no instance [] here", []Step{{0, nil}}},
-		{"step 2: rule Take is not enabled", []Step{take, take}},
-		{"step 1: an assume drops the step Drop", []Step{{4, nil}}},
-		{"step 2: the step before it failed: no", []Step{{5, nil}, take}},
-		{"step 1: the guard of rule Odd fails: 1 / (isundefined(owner) ? 0 : 1) divides by 0", []Step{{6, nil}}},
+		{"step 1: there is no rule 9", []interpreter.Step{{9, nil}}},
+		{"step 1: rule Take has no instance [7] here", []interpreter.Step{{0, []int64{7}}}},
+		{"step 1: rule Take has no instance [] here", []interpreter.Step{{0, nil}}},
+		{"step 2: rule Take is not enabled", []interpreter.Step{take, take}},
+		{"step 1: an assume drops the step Drop", []interpreter.Step{{4, nil}}},
+		{"step 2: the step before it failed: no", []interpreter.Step{{5, nil}, take}},
+		{"step 1: the guard of rule Odd fails: 1 / (isundefined(owner) ? 0 : 1) divides by 0", []interpreter.Step{{6, nil}}},
 	} {
-		if _, err := Replay(m, Step{}, row.steps, true); fmt.Sprint(err) != row.want {
+		if _, err := interpreter.Replay(m, interpreter.Step{}, row.steps, true); fmt.Sprint(err) != row.want {
 			t.Errorf("%v: got %v, want %s", row.steps, err, row.want)
 		}
 	}
-	if _, err := Replay(m, Step{Rule: 1}, nil, true); fmt.Sprint(err) != "start state: there is no rule 1" {
+	if _, err := interpreter.Replay(m, interpreter.Step{Rule: 1}, nil, true); fmt.Sprint(err) != "start state: there is no rule 1" {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestReplayEndsInAFailure(t *testing.T) {
-	m := load(t, demo)
-	run := replay(t, m, Step{0, []int64{1}}, Step{1, []int64{1}})
+	m := runtest.Load(t, demo)
+	run := runtest.Replay(t, m, interpreter.Step{Rule: 0, Args: []int64{1}}, interpreter.Step{Rule: 1, Args: []int64{1}})
 	why, ok := run.WhyFailed(func(f *murphi.Failure) bool { return f.Kind == murphi.AssertFailed })
 	if !ok || why.FalseConjunct != "at[c2].token = last & last = 0" ||
 		fmt.Sprint(why.Values) != "[{at[c2].token 1 true {3 token}} {last 1 true {3 token}}]" {
@@ -158,10 +150,10 @@ func TestWhy(t *testing.T) {
 		{"at[c].token = at[owner].token", "at[c1].token = at[owner].token", "at[c1].token=0 owner=c2 at[c2].token=1"},
 	} {
 		t.Run(row.property, func(t *testing.T) {
-			m := load(t, demo+`
+			m := runtest.Load(t, demo+`
 function same(a: token; b: token): boolean; begin return a = b; end;
 ruleset c: client do invariant "p" `+row.property+`; end;`)
-			why, ok := replay(t, m, Step{0, []int64{1}}).Why(m.Properties[0])
+			why, ok := runtest.Replay(t, m, interpreter.Step{Rule: 0, Args: []int64{1}}).Why(m.Properties[0])
 			var values []string
 			for _, v := range why.Values {
 				values = append(values, v.Path+"="+v.Value)
@@ -175,7 +167,7 @@ ruleset c: client do invariant "p" `+row.property+`; end;`)
 
 // A goal is out of reach only if no steps but faults lead to it.
 func TestStuck(t *testing.T) {
-	m := load(t, `
+	m := runtest.Load(t, `
 var x: 0..9; broken: boolean;
 startstate begin x := 0; broken := false; end;
 rule "up" !broken & x < 9 ==> begin x := x + 1; end;
@@ -184,16 +176,16 @@ rule "break" --! fault crash
 liveness "nine" x = 9;
 `)
 	for _, tt := range []struct {
-		steps []Step
+		steps []interpreter.Step
 		most  int
 		stuck bool
 	}{
 		{nil, 10, false},
 		{nil, 5, true}, // not decided
-		{[]Step{{Rule: 1}}, 10, true},
-		{[]Step{{Rule: 1}, {Rule: 1}}, 10, false},
+		{[]interpreter.Step{{Rule: 1}}, 10, true},
+		{[]interpreter.Step{{Rule: 1}, {Rule: 1}}, 10, false},
 	} {
-		if got := replay(t, m, tt.steps...).Stuck(m.Properties[0], tt.most); got != tt.stuck {
+		if got := runtest.Replay(t, m, tt.steps...).Stuck(m.Properties[0], tt.most); got != tt.stuck {
 			t.Errorf("after %d steps, %d states: stuck %v, want %v", len(tt.steps), tt.most, got, tt.stuck)
 		}
 	}

@@ -48,8 +48,8 @@ const mostNear = 4
 // numbers that a run prints at its end, so what counts is their order and which
 // of them are the same.
 func Retrace(m *syntax.Model, start Recorded, steps []Recorded, ranks bool) (*Run, *Misfit) {
-	x := newMachine(m, ranks)
-	r := &retracer{Walk: &Walk{run: &Run{machine: x}}, plain: newPrinter(x, nil), known: numbering{}}
+	x := NewMachine(m, ranks)
+	r := &retracer{Walk: &Walk{run: &Run{Machine: x}}, plain: NewPrinter(x, nil), known: numbering{}}
 	if misfit := r.begin(start); misfit != nil {
 		return nil, misfit
 	}
@@ -69,7 +69,7 @@ func Retrace(m *syntax.Model, start Recorded, steps []Recorded, ranks bool) (*Ru
 // retracer is a walk along a recording.
 type retracer struct {
 	*Walk
-	plain *printer // of values other than ordinals
+	plain *Printer // of values other than ordinals
 	known numbering
 }
 
@@ -98,16 +98,16 @@ func (n numbering) add(t *syntax.Type, recorded, is int64) bool {
 
 // begin finds the start state.
 func (r *retracer) begin(rec Recorded) *Misfit {
-	x := r.run.machine
+	x := r.run.Machine
 	var other *Run
-	for _, rule := range x.model.Starts {
-		for _, args := range x.instances(rule, make([]cell, x.cells)) {
-			run := &Run{machine: x}
-			f, err := run.fire(x.model.Starts, Step{rule.Index, args}, make([]cell, x.cells))
+	for _, rule := range x.Model.Starts {
+		for _, args := range x.Instances(rule, x.Undefined()) {
+			run := &Run{Machine: x}
+			f, err := run.fire(x.Model.Starts, Step{rule.Index, args}, x.Undefined())
 			if err != nil {
 				continue
 			}
-			run.path = []fired{f}
+			run.Path = []Fired{f}
 			if r.called(f, rec) && r.fits(f, rec) {
 				r.run = run
 				return nil
@@ -118,7 +118,7 @@ func (r *retracer) begin(rec Recorded) *Misfit {
 		}
 	}
 	if other == nil || rec.State == nil {
-		return &Misfit{Reason: fmt.Sprintf("there is no start state %s", rec.Call(x.model.Starts))}
+		return &Misfit{Reason: fmt.Sprintf("there is no start state %s", rec.Call(x.Model.Starts))}
 	}
 	other.finish()
 	return &Misfit{Reason: "no start state of the model is the recorded one", Run: other}
@@ -129,20 +129,20 @@ func (r *retracer) step(i int, rec Recorded) *Misfit {
 	if f := r.run.Failure; f != nil {
 		return &Misfit{Step: i, Reason: "the step before it failed: " + f.Detail}
 	}
-	x, state := r.run.machine, r.now()
-	var first *fired
-	for _, rule := range x.model.Rules {
+	x, state := r.run.Machine, r.Now()
+	var first *Fired
+	for _, rule := range x.Model.Rules {
 		if rec.Rule != "" && rule.Title != rec.Rule {
 			continue
 		}
-		for _, args := range x.instances(rule, state) {
-			trial := &Run{machine: x}
-			f, err := trial.fire(x.model.Rules, Step{rule.Index, args}, state)
+		for _, args := range x.Instances(rule, state) {
+			trial := &Run{Machine: x}
+			f, err := trial.fire(x.Model.Rules, Step{rule.Index, args}, state)
 			if err != nil || !r.called(f, rec) {
 				continue
 			}
 			if r.fits(f, rec) {
-				r.run.path, r.run.Failure, r.told = append(r.run.path, f), trial.Failure, nil
+				r.run.Path, r.run.Failure, r.told = append(r.run.Path, f), trial.Failure, nil
 				return nil
 			}
 			if first == nil {
@@ -154,10 +154,10 @@ func (r *retracer) step(i int, rec Recorded) *Misfit {
 	case rec.Rule == "":
 		return &Misfit{Step: i, Reason: "no step leads to this state", Nearest: r.closest(rec)}
 	case first != nil:
-		if err := r.Take(first.step); err != nil {
+		if err := r.Take(first.Step); err != nil {
 			return &Misfit{Step: i, Reason: err.Error()}
 		}
-		return &Misfit{Step: i, Reason: rec.Call(x.model.Rules) + " leads to another state", Run: r.Run()}
+		return &Misfit{Step: i, Reason: rec.Call(x.Model.Rules) + " leads to another state", Run: r.Run()}
 	}
 	why, reason := r.whyNot(rec)
 	return &Misfit{Step: i, Reason: reason, Why: why, Nearest: r.nearest(rec)}
@@ -165,16 +165,16 @@ func (r *retracer) step(i int, rec Recorded) *Misfit {
 
 // called reports whether a step has the recorded name and arguments, ordinals
 // apart.
-func (r *retracer) called(f fired, rec Recorded) bool {
+func (r *retracer) called(f Fired, rec Recorded) bool {
 	if rec.Rule == "" {
 		return true
 	}
-	if f.rule.Title != rec.Rule || len(rec.Args) != len(f.rule.Params) {
+	if f.Rule.Title != rec.Rule || len(rec.Args) != len(f.Rule.Params) {
 		return false
 	}
-	for i, q := range f.rule.Params {
+	for i, q := range f.Rule.Params {
 		text, ok := rec.Args[q.Name]
-		if !ok || !r.run.machine.chooses(q) && text != r.plain.value(q.Type, f.values[i]) {
+		if !ok || !r.run.Machine.chooses(q) && text != r.plain.Value(q.Type, f.Values[i]) {
 			return false
 		}
 	}
@@ -183,23 +183,23 @@ func (r *retracer) called(f fired, rec Recorded) bool {
 
 // fits reports whether a step has the recorded ordinals and leads to the
 // recorded state. If so, it notes what the recorded ordinals stand for.
-func (r *retracer) fits(f fired, rec Recorded) bool {
+func (r *retracer) fits(f Fired, rec Recorded) bool {
 	known := maps.Clone(r.known)
 	same := func(t *syntax.Type, text string, n int64) bool {
-		if !t.Ordinal || !r.run.machine.ranks {
-			return text == r.plain.value(t, n)
+		if !t.Ordinal || !r.run.Machine.Ranks {
+			return text == r.plain.Value(t, n)
 		}
 		k, ok := parseNumber(text)
 		return ok && known.add(t, k, n)
 	}
-	for i, q := range f.rule.Params {
-		if rec.Rule != "" && r.run.machine.chooses(q) && !same(q.Type, rec.Args[q.Name], f.values[i]) {
+	for i, q := range f.Rule.Params {
+		if rec.Rule != "" && r.run.Machine.chooses(q) && !same(q.Type, rec.Args[q.Name], f.Values[i]) {
 			return false
 		}
 	}
 	if rec.State != nil {
 		compared := 0
-		for i, c := range f.after {
+		for i, c := range f.After {
 			text, ok := rec.State[r.plain.paths[i]]
 			if r.plain.hidden[i] || !ok && rec.Partial {
 				continue
@@ -246,12 +246,12 @@ func (rec Recorded) Call(rules []*syntax.Rule) string { return rec.planned(rules
 // whyNot says why a recorded step is not enabled.
 func (r *retracer) whyNot(rec Recorded) (Why, string) {
 	f := &follower{Run: r.Run(), names: r.plain}
-	rules := f.machine.model.Rules
+	rules := f.Machine.Model.Rules
 	titled := slices.DeleteFunc(slices.Clone(rules), func(x *syntax.Rule) bool { return x.Title != rec.Rule })
 	if len(titled) == 0 {
 		return Why{}, "there is no rule " + rec.Rule
 	}
-	_, d, ok := f.first(titled, rec.planned(rules), r.now())
+	_, d, ok := f.first(titled, rec.planned(rules), r.Now())
 	if ok {
 		return Why{}, rec.Call(rules) + " chooses an ordinal that is not there"
 	}
@@ -265,14 +265,14 @@ func (r *retracer) nearest(rec Recorded) []string {
 	var names []string
 	add := func(good func(*syntax.Rule, []string) bool) {
 		for _, s := range enabled {
-			rule := r.run.machine.model.Rules[s.Rule]
+			rule := r.run.Machine.Model.Rules[s.Rule]
 			if name := r.Name(s); good(rule, r.names(rule, s.Args)) && !slices.Contains(names, name) && len(names) < mostNear {
 				names = append(names, name)
 			}
 		}
 	}
 	var wanted []string
-	for _, a := range rec.planned(r.run.machine.model.Rules).Args {
+	for _, a := range rec.planned(r.run.Machine.Model.Rules).Args {
 		wanted = append(wanted, a.Value)
 	}
 	add(func(rule *syntax.Rule, _ []string) bool { return rule.Title == rec.Rule })
@@ -298,18 +298,18 @@ func (r *retracer) closest(rec Recorded) []string {
 	}
 	var all []near
 	for _, s := range r.Enabled() {
-		trial := &Run{machine: r.run.machine}
-		f, err := trial.fire(r.run.machine.model.Rules, s, r.now())
+		trial := &Run{Machine: r.run.Machine}
+		f, err := trial.fire(r.run.Machine.Model.Rules, s, r.Now())
 		if err != nil {
 			continue
 		}
 		var differs []string
-		for i, c := range f.after {
+		for i, c := range f.After {
 			if r.plain.hidden[i] {
 				continue
 			}
 			text, ok := rec.State[r.plain.paths[i]]
-			if !ok || (text != nil) != c.defined || text != nil && *text != r.plain.value(r.plain.types[i], c.n) {
+			if !ok || (text != nil) != c.defined || text != nil && *text != r.plain.Value(r.plain.types[i], c.n) {
 				differs = append(differs, r.plain.paths[i])
 			}
 		}

@@ -1,6 +1,7 @@
 package interpreter
 
 import (
+	"fmt"
 	"slices"
 
 	"lockcheck/model/murphi"
@@ -16,16 +17,16 @@ type Step struct {
 	Args []int64
 }
 
-func compareSteps(a, b Step) int {
+func CompareSteps(a, b Step) int {
 	if a.Rule != b.Rule {
 		return a.Rule - b.Rule
 	}
 	return slices.Compare(a.Args, b.Args)
 }
 
-// instances returns the arguments of all instances of a rule in a state, in
+// Instances returns the arguments of all instances of a rule in a state, in
 // order, the last parameter changing fastest.
-func (m *machine) instances(rule *syntax.Rule, state []cell) [][]int64 {
+func (m *Machine) Instances(rule *syntax.Rule, state []Cell) [][]int64 {
 	var all [][]int64
 	r := m.run(state)
 	var choose func(params []*syntax.Quantifier, args []int64)
@@ -57,9 +58,9 @@ func (m *machine) instances(rule *syntax.Rule, state []cell) [][]int64 {
 	return all
 }
 
-// resolve turns the arguments of an instance into values. It reports false if
+// Resolve turns the arguments of an instance into values. It reports false if
 // one of them is no value that the parameter can have.
-func (m *machine) resolve(rule *syntax.Rule, args []int64, state []cell) (values []int64, ok bool) {
+func (m *Machine) Resolve(rule *syntax.Rule, args []int64, state []Cell) (values []int64, ok bool) {
 	if len(args) != len(rule.Params) {
 		return nil, false
 	}
@@ -79,13 +80,13 @@ func (m *machine) resolve(rule *syntax.Rule, args []int64, state []cell) (values
 	return values, true
 }
 
-// enabled evaluates the guard of an instance.
-func (m *machine) enabled(rule *syntax.Rule, values []int64, s *look) (holds bool) {
+// Enabled evaluates the guard of an instance.
+func (m *Machine) Enabled(rule *syntax.Rule, values []int64, s *Look) (holds bool) {
 	if rule.Off {
 		return false
 	}
 	guard := func(pastTop bool) (holds bool) {
-		r := m.run(s.state)
+		r := m.run(s.State)
 		r.pastTop = pastTop
 		early := attempt(func() {
 			r.enter(rule, values)
@@ -93,41 +94,41 @@ func (m *machine) enabled(rule *syntax.Rule, values []int64, s *look) (holds boo
 		})
 		s.covers(r)
 		if early != nil {
-			s.failure = early.failure
+			s.Failure = early.Failure
 			return false
 		}
 		return holds
 	}
-	if holds = guard(false); !holds && s.failure == nil && !m.ranks && len(rule.TopConjuncts) > 0 {
+	if holds = guard(false); !holds && s.Failure == nil && !m.Ranks && len(rule.TopConjuncts) > 0 {
 		before := *s
-		s.topBit = guard(true) || s.topBit
-		s.failure = before.failure
+		s.TopBit = guard(true) || s.TopBit
+		s.Failure = before.Failure
 	}
 	return holds
 }
 
-// look is what evaluations in a state bring to light.
-type look struct {
-	state   []cell
-	failure *murphi.Failure
-	topBit  bool // a conjunct `v < TOP` alone disabled a rule
-	covered map[int]bool
+// Look is what evaluations in a state bring to light.
+type Look struct {
+	State   []Cell
+	Failure *murphi.Failure
+	TopBit  bool // a conjunct `v < TOP` alone disabled a rule
+	Covered map[int]bool
 	work    int    // see Probe.Work
 	reads   *reads // if set: of the last statement of the effect
 }
 
-func (s *look) covers(r *run) {
+func (s *Look) covers(r *run) {
 	s.work += r.work + setupWork*(1+r.instructions)
 	for i := range r.covered {
-		s.covered[i] = true
+		s.Covered[i] = true
 	}
 }
 
-// fire runs the body of an instance of a rule or start state on a copy of the
+// Fire runs the body of an instance of a rule or start state on a copy of the
 // state. It returns the state after it, not reduced; or why there is none: a
 // failure, or an assume that does not hold.
-func (m *machine) fire(rule *syntax.Rule, values []int64, s *look) (next []cell, early *stopped) {
-	next = slices.Clone(s.state)
+func (m *Machine) Fire(rule *syntax.Rule, values []int64, s *Look) (next []Cell, early *Stopped) {
+	next = slices.Clone(s.State)
 	r := m.run(next)
 	if s.reads != nil {
 		r.read = s.reads.note(r)
@@ -145,26 +146,26 @@ func (m *machine) fire(rule *syntax.Rule, values []int64, s *look) (next []cell,
 }
 
 // assumptions evaluates the top-level assumes.
-func (m *machine) assumptions(state []cell, s *look) *stopped {
-	for _, p := range m.model.Properties {
+func (m *Machine) assumptions(state []Cell, s *Look) *Stopped {
+	for _, p := range m.Model.Properties {
 		if p.Prop != syntax.Assume {
 			continue
 		}
-		for _, args := range m.instances(p, state) {
-			holds, early := m.property(p, args, state, s)
+		for _, args := range m.Instances(p, state) {
+			holds, early := m.Property(p, args, state, s)
 			if early != nil {
 				return early
 			}
 			if !holds {
-				return &stopped{assume: p.Expr}
+				return &Stopped{Assume: p.Expr}
 			}
 		}
 	}
 	return nil
 }
 
-// property evaluates an instance of a top-level property.
-func (m *machine) property(p *syntax.Rule, args []int64, state []cell, s *look) (holds bool, early *stopped) {
+// Property evaluates an instance of a top-level property.
+func (m *Machine) Property(p *syntax.Rule, args []int64, state []Cell, s *Look) (holds bool, early *Stopped) {
 	r := m.run(state)
 	early = attempt(func() {
 		r.enter(p, args)
@@ -172,4 +173,34 @@ func (m *machine) property(p *syntax.Rule, args []int64, state []cell, s *look) 
 	})
 	s.covers(r)
 	return holds, early
+}
+
+// Try is an attempt at a step that is enabled.
+type Try struct {
+	Step
+	Next    []Cell          // the state after it, or nil
+	Failure *murphi.Failure // or why there is none; nil if an assume drops it
+}
+
+// Look begins the evaluations in a state.
+func (m *Machine) Look(cells []Cell) *Look {
+	return &Look{State: cells, Covered: map[int]bool{}}
+}
+
+// StartStep returns the instance of a start state that has the given number:
+// they are counted in file order, the last parameter varying fastest.
+func StartStep(m *syntax.Model, number int, ranks bool) (Step, error) {
+	return NewMachine(m, ranks).startStep(number)
+}
+
+func (m *Machine) startStep(number int) (Step, error) {
+	left := number
+	for _, rule := range m.Model.Starts {
+		all := m.Instances(rule, m.Undefined())
+		if left < len(all) {
+			return Step{rule.Index, all[left]}, nil
+		}
+		left -= len(all)
+	}
+	return Step{}, fmt.Errorf("there is no start state %d", number)
 }

@@ -1,6 +1,11 @@
-package interpreter
+package interpreter_test
 
-import "testing"
+import (
+	"testing"
+
+	"lockcheck/model/interpreter/oracle"
+	"lockcheck/model/interpreter/runtest"
+)
 
 // Every model here asserts what it shows. The numbers of states and of rules
 // fired are those of Rumur 2022.08.20 (no symmetry, no deadlock detection),
@@ -275,12 +280,12 @@ RULE x < N ==> VAR N: T; BEGIN N := 2; IF x = 0 THEN x := f(1); ELSE x := N; END
 func TestAgreesWithRumur(t *testing.T) {
 	for _, row := range asRumur {
 		t.Run(row.name, func(t *testing.T) {
-			o := Check(load(t, row.text), Options{})
+			o := oracle.Check(runtest.Load(t, row.text), oracle.Options{})
 			if o.States != row.states || o.Transitions != row.transitions {
 				t.Errorf("got %d states and %d transitions, Rumur has %d and %d", o.States, o.Transitions, row.states, row.transitions)
 			}
 			for _, p := range o.Properties {
-				if p.Decision != Holds {
+				if p.Decision != oracle.Holds {
 					t.Errorf("%s: %v", p.Name, p.Trace)
 				}
 			}

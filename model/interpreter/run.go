@@ -8,18 +8,18 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// machine is a checked model made ready to run.
-type machine struct {
-	model  *syntax.Model
-	ranks  bool  // ordinals stand for their order only
+// Machine is a checked model made ready to run.
+type Machine struct {
+	Model  *syntax.Model
+	Ranks  bool  // ordinals stand for their order only
 	offset []int // of the variables
 	cells  int
 	top    map[syntax.Expr]bool   // the conjuncts `v < TOP`
 	places map[*syntax.Type][]int // of an ordinal type: the cells of that type
 }
 
-func newMachine(m *syntax.Model, ranks bool) *machine {
-	x := &machine{model: m, ranks: ranks, top: map[syntax.Expr]bool{}, places: map[*syntax.Type][]int{}}
+func NewMachine(m *syntax.Model, ranks bool) *Machine {
+	x := &Machine{Model: m, Ranks: ranks, top: map[syntax.Expr]bool{}, places: map[*syntax.Type][]int{}}
 	for _, v := range m.Vars {
 		x.offset = append(x.offset, x.cells)
 		at := x.cells
@@ -41,8 +41,8 @@ func newMachine(m *syntax.Model, ranks bool) *machine {
 
 // run is one evaluation: of a guard, a body or a property in a state.
 type run struct {
-	*machine
-	state        []cell
+	*Machine
+	state        []Cell
 	frames       []*frame // the rule's first, then one for each running call
 	instructions int
 	work         int                // expressions evaluated
@@ -90,25 +90,25 @@ func (s *scope) drop(d syntax.Decl) {
 	*s = slices.DeleteFunc(*s, func(v variable) bool { return v.decl == d })
 }
 
-func (m *machine) run(state []cell) *run {
-	return &run{machine: m, state: state, frames: []*frame{{}}}
+func (m *Machine) run(state []Cell) *run {
+	return &run{Machine: m, state: state, frames: []*frame{{}}}
 }
 
 // vars returns the innermost frame's variables.
 func (r *run) vars() *scope { return &r.frames[len(r.frames)-1].vars }
 
-// stopped is what ends an evaluation early: a failure, or an assume statement
+// Stopped is what ends an evaluation early: a failure, or an assume statement
 // that does not hold.
-type stopped struct {
-	failure *murphi.Failure
-	assume  syntax.Expr
+type Stopped struct {
+	Failure *murphi.Failure
+	Assume  syntax.Expr
 }
 
 // attempt runs f and returns why it ended early, or nil.
-func attempt(f func()) (s *stopped) {
+func attempt(f func()) (s *Stopped) {
 	defer func() {
 		if p := recover(); p != nil {
-			early, ok := p.(*stopped)
+			early, ok := p.(*Stopped)
 			if !ok {
 				panic(p)
 			}
@@ -125,7 +125,7 @@ func (r *run) fail(kind murphi.FailureKind, at syntax.Node, format string, args 
 	if at != nil {
 		f.At = at.Place()
 	}
-	panic(&stopped{failure: f})
+	panic(&Stopped{Failure: f})
 }
 
 // instruction counts the rounds of loops and the calls of one evaluation.
@@ -136,8 +136,8 @@ func (r *run) instruction() {
 }
 
 // fits reports whether n is a value of the simple type t.
-func (m *machine) fits(t *syntax.Type, n int64) bool {
-	if t.Ordinal && m.ranks {
+func (m *Machine) fits(t *syntax.Type, n int64) bool {
+	if t.Ordinal && m.Ranks {
 		return n >= 0
 	}
 	lo, hi := t.Bounds()
@@ -149,7 +149,7 @@ func (r *run) store(p place, n int64, at syntax.Expr) {
 	if !r.fits(p.typ, n) {
 		r.fail(murphi.ValueOutOfRange, at, "%d is outside %s", n, p.typ)
 	}
-	p.cells[0] = cell{n, true}
+	p.cells[0] = Cell{n, true}
 }
 
 // enter opens the scope of a rule for an instance: its parameters, with values
@@ -237,4 +237,12 @@ func (r *run) bounds(q *syntax.Quantifier, at syntax.Node) (from, to, by int64) 
 		r.fail(murphi.BadStep, at, "a step of %d does not lead from %d to %d", by, from, to)
 	}
 	return from, to, by
+}
+
+// Undefined returns the state before a start state, in which every variable is undefined.
+func (m *Machine) Undefined() []Cell { return make([]Cell, m.cells) }
+
+// HasSameLayout reports whether another machine has each variable at the same place in a state.
+func (m *Machine) HasSameLayout(other *Machine) bool {
+	return m.cells == other.cells && slices.Equal(m.offset, other.offset)
 }

@@ -72,7 +72,7 @@ func (r *run) statement(s syntax.Stmt) (returned bool) {
 	case *syntax.ClearStmt:
 		r.place(s.X).leaves(func(p place) {
 			lo, _ := p.typ.Bounds()
-			p.cells[0] = cell{lo, true}
+			p.cells[0] = Cell{lo, true}
 		})
 		r.noteAssignment(s)
 	case *syntax.UndefineStmt:
@@ -181,9 +181,9 @@ func (r *run) property(s *syntax.PropStmt) {
 		}
 	case holds:
 	case s.Prop == syntax.Assume:
-		panic(&stopped{assume: s.Expr})
+		panic(&Stopped{Assume: s.Expr})
 	default:
 		f := &murphi.Failure{Kind: murphi.AssertFailed, At: s.Place(), Assert: s.Index, Detail: s.Message}
-		panic(&stopped{failure: f})
+		panic(&Stopped{Failure: f})
 	}
 }

@@ -11,8 +11,8 @@ import (
 // reliable steps. It looks at so many states at most: where they do
 // not decide it, it says true.
 func (run *Run) Stuck(p *syntax.Rule, most int) bool {
-	return slices.ContainsFunc(run.machine.instances(p, run.last), func(args []int64) bool {
-		stuck, _ := run.machine.stuck(p, args, run.last, most)
+	return slices.ContainsFunc(run.Machine.Instances(p, run.Last), func(args []int64) bool {
+		stuck, _ := run.Machine.stuck(p, args, run.Last, most)
 		return stuck
 	})
 }
@@ -21,8 +21,8 @@ func (run *Run) Stuck(p *syntax.Rule, most int) bool {
 // decided.
 func (run *Run) SurelyStuck(p *syntax.Rule, most int) (stuck, decided bool) {
 	decided = true
-	for _, args := range run.machine.instances(p, run.last) {
-		s, d := run.machine.stuck(p, args, run.last, most)
+	for _, args := range run.Machine.Instances(p, run.Last) {
+		s, d := run.Machine.stuck(p, args, run.Last, most)
 		if s && d {
 			return true, true
 		}
@@ -31,26 +31,26 @@ func (run *Run) SurelyStuck(p *syntax.Rule, most int) (stuck, decided bool) {
 	return false, decided
 }
 
-func (m *machine) stuck(p *syntax.Rule, args []int64, from []cell, most int) (stuck, decided bool) {
-	found, complete := m.findReliably(from, most, func(state []cell) bool { return m.meets(p, args, state) })
+func (m *Machine) stuck(p *syntax.Rule, args []int64, from []Cell, most int) (stuck, decided bool) {
+	found, complete := m.FindReliably(from, most, func(state []Cell) bool { return m.Meets(p, args, state) })
 	return !found, found || complete
 }
 
-// meets reports whether a state is a goal of a liveness property. What fails counts as true.
-func (m *machine) meets(p *syntax.Rule, args []int64, state []cell) bool {
-	holds, early := m.property(p, args, state, m.look(state))
-	return holds || early != nil && early.failure != nil
+// Meets reports whether a state is a goal of a liveness property. What fails counts as true.
+func (m *Machine) Meets(p *syntax.Rule, args []int64, state []Cell) bool {
+	holds, early := m.Property(p, args, state, m.Look(state))
+	return holds || early != nil && early.Failure != nil
 }
 
-// findReliably looks for a wanted state among those that reliable steps lead to. It gives up
+// FindReliably looks for a wanted state among those that reliable steps lead to. It gives up
 // once it knows more than most states, and is then not complete.
-func (m *machine) findReliably(from []cell, most int, wanted func([]cell) bool) (found, complete bool) {
+func (m *Machine) FindReliably(from []Cell, most int, wanted func([]Cell) bool) (found, complete bool) {
 	known := map[string]bool{}
-	var open [][]cell
-	reach := func(cells []cell) {
+	var open [][]Cell
+	reach := func(cells []Cell) {
 		cells = slices.Clone(cells)
-		m.reduce(cells)
-		if k := key(cells); !known[k] {
+		m.Reduce(cells)
+		if k := Key(cells); !known[k] {
 			known[k] = true
 			open = append(open, cells)
 		}
@@ -60,16 +60,16 @@ func (m *machine) findReliably(from []cell, most int, wanted func([]cell) bool) 
 		if wanted(open[0]) {
 			return true, false
 		}
-		for _, rule := range m.model.Rules {
+		for _, rule := range m.Model.Rules {
 			if !rule.Reliable() {
 				continue
 			}
-			for _, values := range m.instances(rule, open[0]) {
-				values, ok := m.resolve(rule, values, open[0])
-				if !ok || !m.enabled(rule, values, m.look(open[0])) {
+			for _, values := range m.Instances(rule, open[0]) {
+				values, ok := m.Resolve(rule, values, open[0])
+				if !ok || !m.Enabled(rule, values, m.Look(open[0])) {
 					continue
 				}
-				if next, early := m.fire(rule, values, m.look(open[0])); early == nil {
+				if next, early := m.Fire(rule, values, m.Look(open[0])); early == nil {
 					reach(next)
 				}
 			}

@@ -36,9 +36,9 @@ func NewTimedWalk(m *syntax.Model, start Step, ranks bool, delay func(*syntax.Ru
 	if err != nil {
 		return nil, err
 	}
-	walk.run.printer = newPrinter(walk.run.machine, nil)
-	w := &watch{run: walk.run, timer: newTimer(walk.run.machine), delay: delay, now: new(big.Rat)}
-	w.look(walk.now(), nil)
+	walk.run.Printer = NewPrinter(walk.run.Machine, nil)
+	w := &watch{run: walk.run, ClockSet: NewClockSet(walk.run.Machine), delay: delay, now: new(big.Rat)}
+	w.look(walk.Now(), nil)
 	return &TimedWalk{walk: walk, watch: w}, nil
 }
 
@@ -53,7 +53,7 @@ func (w *TimedWalk) Run() *Run { return w.walk.Run() }
 
 // State is the state now. Ordinals that were chosen between others are not
 // numbered yet as the run will number them.
-func (w *TimedWalk) State() model.State { return w.watch.run.printer.state(w.walk.now()) }
+func (w *TimedWalk) State() model.State { return w.watch.run.Printer.State(w.walk.Now()) }
 
 // Options returns the steps whose guards hold now, in the order of their rules
 // and arguments: those that can be taken now, and those for which it is too
@@ -63,16 +63,16 @@ func (w *TimedWalk) Options() []Option {
 		return nil
 	}
 	var all []Option
-	for _, t := range w.watch.moment.tries {
-		rule := w.watch.model.Rules[t.Rule]
-		delay, since := w.watch.delay(rule), w.watch.since[t.clock]
-		if t.dropped() || since == nil && delay.Earliest.Sign() > 0 {
+	for _, t := range w.watch.moment.Tries {
+		rule := w.watch.Model.Rules[t.Rule]
+		delay, since := w.watch.delay(rule), w.watch.since[t.Clock]
+		if t.Dropped() || since == nil && delay.Earliest.Sign() > 0 {
 			continue
 		}
 		o := Option{Step: t.Step, Rule: rule, Earliest: w.watch.now}
-		values, _ := w.watch.resolve(rule, t.Args, w.walk.now())
+		values, _ := w.watch.Resolve(rule, t.Args, w.walk.Now())
 		for i, q := range rule.Params {
-			o.Args = append(o.Args, w.watch.run.printer.value(q.Type, values[i]))
+			o.Args = append(o.Args, w.watch.run.Printer.Value(q.Type, values[i]))
 		}
 		if since != nil {
 			if at := new(big.Rat).Add(since, delay.Earliest); at.Cmp(o.Earliest) > 0 {
@@ -89,8 +89,8 @@ func (w *TimedWalk) Options() []Option {
 
 // Since is when the clock of a step of Options was 0, or now if it has none.
 func (w *TimedWalk) Since(step Step) *big.Rat {
-	for _, t := range w.watch.moment.tries {
-		if since := w.watch.since[t.clock]; since != nil && compareSteps(t.Step, step) == 0 {
+	for _, t := range w.watch.moment.Tries {
+		if since := w.watch.since[t.Clock]; since != nil && CompareSteps(t.Step, step) == 0 {
 			return since
 		}
 	}
@@ -100,9 +100,9 @@ func (w *TimedWalk) Since(step Step) *big.Rat {
 // After returns the state that a step would lead to, if it can be taken and does
 // not fail.
 func (w *TimedWalk) After(step Step) (model.State, bool) {
-	for _, t := range w.watch.moment.tries {
-		if compareSteps(t.Step, step) == 0 && t.next != nil {
-			return w.watch.run.printer.state(t.next), true
+	for _, t := range w.watch.moment.Tries {
+		if CompareSteps(t.Step, step) == 0 && t.Next != nil {
+			return w.watch.run.Printer.State(t.Next), true
 		}
 	}
 	return model.State{}, false
@@ -114,14 +114,14 @@ func (w *TimedWalk) Wait(until *big.Rat) error { return w.watch.wait(until) }
 // Take takes a step now. It is an error if it cannot be taken yet.
 func (w *TimedWalk) Take(step Step) error {
 	run := w.walk.run
-	next, err := run.fire(run.machine.model.Rules, step, w.walk.now())
+	next, err := run.fire(run.Machine.Model.Rules, step, w.walk.Now())
 	if err != nil {
 		return err
 	}
 	if err := w.watch.step(next); err != nil {
 		return err
 	}
-	run.path, w.walk.told = append(run.path, next), nil
+	run.Path, w.walk.told = append(run.Path, next), nil
 	w.times = append(w.times, w.watch.now)
 	return nil
 }
@@ -129,10 +129,10 @@ func (w *TimedWalk) Take(step Step) error {
 // Until is the run up to and including its step n, told again only in what it
 // says of its end.
 func (run *Run) Until(n int) *Run {
-	if n == len(run.path)-1 {
+	if n == len(run.Path)-1 {
 		return run
 	}
-	part := &Run{machine: run.machine, path: run.path[:n+1]}
+	part := &Run{Machine: run.Machine, Path: run.Path[:n+1]}
 	part.arrive()
 	return part
 }
@@ -148,15 +148,15 @@ type Clock struct {
 // steps of some rules whose guards hold and whose clocks run. times says when
 // each step is taken.
 func (run *Run) Clocks(times []*big.Rat, of func(*syntax.Rule) bool) [][]Clock {
-	t := newTimer(run.machine)
+	t := NewClockSet(run.Machine)
 	since := map[int]*big.Rat{}
 	var all [][]Clock
-	for i, f := range run.path {
+	for i, f := range run.Path {
 		now, restarted := new(big.Rat), []int(nil)
 		if i > 0 {
-			now, restarted = times[i-1], t.restarts(f.rule, f.values, f.before)
+			now, restarted = times[i-1], t.Restarts(f.Rule, f.Values, f.Before)
 		}
-		running, enabled := t.clocksOf(f.after, of)
+		running, enabled := t.clocksOf(f.After, of)
 		next := map[int]*big.Rat{}
 		for n := range running {
 			next[n] = now
@@ -167,8 +167,8 @@ func (run *Run) Clocks(times []*big.Rat, of func(*syntax.Rule) bool) [][]Clock {
 		since = next
 		var clocks []Clock
 		for _, e := range enabled {
-			if c := t.clock(e.rule, e.values); since[c] != nil {
-				clocks = append(clocks, Clock{e.rule, run.values(e), since[c]})
+			if c := t.Number(e.Rule, e.Values); since[c] != nil {
+				clocks = append(clocks, Clock{e.Rule, run.values(e), since[c]})
 			}
 		}
 		all = append(all, clocks)
@@ -177,8 +177,8 @@ func (run *Run) Clocks(times []*big.Rat, of func(*syntax.Rule) bool) [][]Clock {
 }
 
 // values prints the values of an instance.
-func (run *Run) values(f fired) (all []string) {
-	for _, a := range run.printer.args(f) {
+func (run *Run) values(f Fired) (all []string) {
+	for _, a := range run.Printer.args(f) {
 		all = append(all, a.Value)
 	}
 	return all
@@ -186,29 +186,29 @@ func (run *Run) values(f fired) (all []string) {
 
 // clocksOf returns which clocks of some rules run in a state, and which of their
 // instances are enabled. It is what moment does, for these rules alone.
-func (t *timer) clocksOf(state []cell, of func(*syntax.Rule) bool) (running map[int]bool, enabled []fired) {
+func (t *ClockSet) clocksOf(state []Cell, of func(*syntax.Rule) bool) (running map[int]bool, enabled []Fired) {
 	running = map[int]bool{}
-	for _, rule := range t.model.Rules {
+	for _, rule := range t.Model.Rules {
 		if rule.Off || !of(rule) {
 			continue
 		}
 		condition := while(rule)
-		for _, args := range t.instances(rule, state) {
-			values, _ := t.resolve(rule, args, state)
-			n := t.clock(rule, values)
+		for _, args := range t.Instances(rule, state) {
+			values, _ := t.Resolve(rule, args, state)
+			n := t.Number(rule, values)
 			if condition != nil {
 				if holds, _ := t.holds(condition, rule, values, state); holds {
 					running[n] = true
 				}
 			}
-			look := t.look(state)
-			if !t.enabled(rule, values, look) {
+			look := t.Look(state)
+			if !t.Enabled(rule, values, look) {
 				continue
 			}
-			if _, early := t.fire(rule, values, look); early != nil && early.failure == nil {
+			if _, early := t.Fire(rule, values, look); early != nil && early.Failure == nil {
 				continue // an assume drops it
 			}
-			enabled = append(enabled, fired{step: Step{rule.Index, args}, rule: rule, values: values})
+			enabled = append(enabled, Fired{Step: Step{rule.Index, args}, Rule: rule, Values: values})
 			if condition == nil {
 				running[n] = true
 			}

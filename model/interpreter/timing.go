@@ -9,25 +9,25 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// clock is the clock of an instance of a rule. Instances that differ in
+// ClockID is the clock of an instance of a rule. Instances that differ in
 // ordinals only share one, so that it needs no other name when ordinals are
 // reduced.
-type clock struct {
-	rule *syntax.Rule
+type ClockID struct {
+	Rule *syntax.Rule
 	args []int64 // of the parameters that are no ordinals
 }
 
-// timer knows the clocks of a model. It numbers them as it meets them.
-type timer struct {
-	*machine
+// ClockSet knows the clocks of a model. It numbers them as it meets them.
+type ClockSet struct {
+	*Machine
 	number map[string]int // by rule and arguments
-	clocks []clock
+	Clocks []ClockID
 	named  map[string]*syntax.Rule
 }
 
-func newTimer(m *machine) *timer {
-	t := &timer{machine: m, number: map[string]int{}, named: map[string]*syntax.Rule{}}
-	for _, r := range m.model.Rules {
+func NewClockSet(m *Machine) *ClockSet {
+	t := &ClockSet{Machine: m, number: map[string]int{}, named: map[string]*syntax.Rule{}}
+	for _, r := range m.Model.Rules {
 		if r.Name != "" {
 			t.named[r.Name] = r
 		}
@@ -35,9 +35,9 @@ func newTimer(m *machine) *timer {
 	return t
 }
 
-// clock returns the number of an instance's clock; values are as given by
+// Number returns the number of an instance's clock; values are as given by
 // resolve.
-func (t *timer) clock(rule *syntax.Rule, values []int64) int {
+func (t *ClockSet) Number(rule *syntax.Rule, values []int64) int {
 	var args []int64
 	name := binary.AppendVarint(nil, int64(rule.Index))
 	for i, q := range rule.Params {
@@ -49,72 +49,72 @@ func (t *timer) clock(rule *syntax.Rule, values []int64) int {
 	if n, known := t.number[string(name)]; known {
 		return n
 	}
-	n := len(t.clocks)
+	n := len(t.Clocks)
 	t.number[string(name)] = n
-	t.clocks = append(t.clocks, clock{rule, args})
+	t.Clocks = append(t.Clocks, ClockID{rule, args})
 	return n
 }
 
-// moment is what a state means for time, whatever the bounds of the delays.
-type moment struct {
-	running  []int      // clocks, ascending
-	tries    []timedTry // of all instances whose guard holds
-	failures []*murphi.Failure
-	covered  []int // cover statements that held in guards
-	topBit   bool
+// Moment is what a state means for time, whatever the bounds of the delays.
+type Moment struct {
+	Running  []int      // clocks, ascending
+	Tries    []TimedTry // of all instances whose guard holds
+	Failures []*murphi.Failure
+	Covered  []int // cover statements that held in guards
+	TopBit   bool
 }
 
-// timedTry is an attempt at a step whose guard holds.
-type timedTry struct {
-	try
-	clock    int
-	restarts []int // the clocks that are 0 after it, its own among them
-	covered  []int // cover statements that held in it
+// TimedTry is an attempt at a step whose guard holds.
+type TimedTry struct {
+	Try
+	Clock    int
+	Restarts []int // the clocks that are 0 after it, its own among them
+	Covered  []int // cover statements that held in it
 }
 
-// dropped reports whether an assume drops the step: it counts as not enabled.
-func (t timedTry) dropped() bool { return t.next == nil && t.failure == nil }
+// Dropped reports whether an assume drops the step: it counts as not enabled.
+func (t TimedTry) Dropped() bool { return t.Next == nil && t.Failure == nil }
 
-// moment evaluates all guards and all conditions of clocks in a state, and
+// Moment evaluates all guards and all conditions of clocks in a state, and
 // makes all steps. A guard or condition that fails counts as false. The states
 // after the steps are not reduced.
-func (t *timer) moment(cells []cell) *moment {
-	m := &moment{}
+func (t *ClockSet) Moment(cells []Cell) *Moment {
+	m := &Moment{}
 	running := map[int]bool{}
-	look := t.look(cells)
+	look := t.Look(cells)
 	note := func(f *murphi.Failure) {
 		if f != nil {
-			m.failures = append(m.failures, f)
+			m.Failures = append(m.Failures, f)
 		}
 	}
-	for _, rule := range t.model.Rules {
+	for _, rule := range t.Model.Rules {
 		if rule.Off {
 			continue
 		}
 		condition := while(rule)
-		for _, args := range t.instances(rule, cells) {
-			values, _ := t.resolve(rule, args, cells)
-			n := t.clock(rule, values)
+		for _, args := range t.Instances(rule, cells) {
+			values, _ := t.Resolve(rule, args, cells)
+			n := t.Number(rule, values)
 			if condition != nil {
 				holds, failure := t.holds(condition, rule, values, cells)
 				note(failure)
 				running[n] = running[n] || holds
 			}
-			look.failure = nil
-			if !t.enabled(rule, values, look) {
-				note(look.failure)
+			look.Failure = nil
+			if !t.Enabled(rule, values, look) {
+				note(look.Failure)
 				continue
 			}
 			try := t.try(Step{rule.Index, args}, values, cells)
-			m.tries = append(m.tries, try)
-			if condition == nil && !try.dropped() {
+			m.Tries = append(m.Tries, try)
+			if condition == nil && !try.Dropped() {
 				running[n] = true
 			}
 		}
 	}
 	maps.DeleteFunc(running, func(_ int, runs bool) bool { return !runs })
-	m.running = slices.Sorted(maps.Keys(running))
-	m.covered, m.topBit = slices.Sorted(maps.Keys(look.covered)), look.topBit
+	m.Running = slices.Sorted(maps.Keys(running))
+	m.Covered, m.TopBit = slices.Sorted(maps.Keys(look.Covered)), look.TopBit
 	return m
 }
 
@@ -128,40 +128,40 @@ func while(rule *syntax.Rule) syntax.Expr {
 }
 
 // holds evaluates a condition in the scope of an instance.
-func (t *timer) holds(e syntax.Expr, rule *syntax.Rule, values []int64, cells []cell) (holds bool, failure *murphi.Failure) {
+func (t *ClockSet) holds(e syntax.Expr, rule *syntax.Rule, values []int64, cells []Cell) (holds bool, failure *murphi.Failure) {
 	r := t.run(cells)
 	early := attempt(func() {
 		r.enter(rule, values)
 		holds = r.truth(e)
 	})
 	if early != nil {
-		return false, early.failure
+		return false, early.Failure
 	}
 	return holds, nil
 }
 
-func (t *timer) try(step Step, values []int64, cells []cell) timedTry {
-	rule := t.model.Rules[step.Rule]
-	look := t.look(cells)
-	next, early := t.fire(rule, values, look)
-	a := timedTry{
-		try:      try{Step: step},
-		clock:    t.clock(rule, values),
-		restarts: t.restarts(rule, values, cells),
-		covered:  slices.Sorted(maps.Keys(look.covered)),
+func (t *ClockSet) try(step Step, values []int64, cells []Cell) TimedTry {
+	rule := t.Model.Rules[step.Rule]
+	look := t.Look(cells)
+	next, early := t.Fire(rule, values, look)
+	a := TimedTry{
+		Try:      Try{Step: step},
+		Clock:    t.Number(rule, values),
+		Restarts: t.Restarts(rule, values, cells),
+		Covered:  slices.Sorted(maps.Keys(look.Covered)),
 	}
 	if early == nil {
-		a.next = next
+		a.Next = next
 	} else {
-		a.failure = early.failure
+		a.Failure = early.Failure
 	}
 	return a
 }
 
-// restarts returns the clocks that an instance sets to 0 when it fires, its
+// Restarts returns the clocks that an instance sets to 0 when it fires, its
 // own first. An instance that does not exist has no clock to restart.
-func (t *timer) restarts(rule *syntax.Rule, values []int64, cells []cell) []int {
-	all := []int{t.clock(rule, values)}
+func (t *ClockSet) Restarts(rule *syntax.Rule, values []int64, cells []Cell) []int {
+	all := []int{t.Number(rule, values)}
 	for _, re := range rule.Ann.Restarts {
 		var args []int64
 		r := t.run(cells)
@@ -172,8 +172,18 @@ func (t *timer) restarts(rule *syntax.Rule, values []int64, cells []cell) []int 
 			}
 		})
 		if early == nil {
-			all = append(all, t.clock(t.named[re.Rule], args))
+			all = append(all, t.Number(t.named[re.Rule], args))
 		}
 	}
 	return all
+}
+
+// ClockArgs prints the arguments of a clock.
+func (run *Run) ClockArgs(c ClockID) (args []string) {
+	for _, q := range c.Rule.Params {
+		if !q.Type.Ordinal {
+			args = append(args, run.Printer.Value(q.Type, c.args[len(args)]))
+		}
+	}
+	return args
 }

@@ -6,9 +6,9 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// cell is a variable of a simple type: a number, or undefined. Enum members
+// Cell is a variable of a simple type: a number, or undefined. Enum members
 // and scalarset values count from 0.
-type cell struct {
+type Cell struct {
 	n       int64
 	defined bool
 }
@@ -18,14 +18,14 @@ type cell struct {
 // a var parameter are all slices of what they are part of.
 type place struct {
 	typ   *syntax.Type
-	cells []cell
+	cells []Cell
 }
 
 // fresh returns a new, undefined variable.
-func fresh(t *syntax.Type) place { return place{t, make([]cell, size(t))} }
+func fresh(t *syntax.Type) place { return place{t, make([]Cell, size(t))} }
 
 // holding returns a new variable of a simple type with a value.
-func holding(t *syntax.Type, n int64) place { return place{t, []cell{{n, true}}} }
+func holding(t *syntax.Type, n int64) place { return place{t, []Cell{{n, true}}} }
 
 // size is the number of simple variables in a value of type t.
 func size(t *syntax.Type) int {
@@ -90,8 +90,8 @@ func (p place) equal(q place) bool {
 	return true
 }
 
-// key returns a text that is the same for equal states and no others.
-func key(state []cell) string {
+// Key returns a text that is the same for equal states and no others.
+func Key(state []Cell) string {
 	b := make([]byte, 0, 2*len(state))
 	for _, c := range state {
 		if c.defined {

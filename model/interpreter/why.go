@@ -22,9 +22,9 @@ type Why struct {
 // values of its parameters for which it is. It reports false if the property
 // holds there.
 func (run *Run) Why(p *syntax.Rule) (Why, bool) {
-	x := run.machine
-	for _, args := range x.instances(p, run.last) {
-		if holds, early := x.property(p, args, run.last, x.look(run.last)); holds || early != nil {
+	x := run.Machine
+	for _, args := range x.Instances(p, run.Last) {
+		if holds, early := x.Property(p, args, run.Last, x.Look(run.Last)); holds || early != nil {
 			continue
 		}
 		b := run.blamer(p, args)
@@ -46,15 +46,15 @@ func (run *Run) WhyFailed(wanted func(*murphi.Failure) bool) (Why, bool) {
 	if f := run.Failure; f != nil {
 		why := Why{Failure: f, Values: run.trail}
 		if f.Kind == murphi.AssertFailed {
-			b := run.blamer(run.failed.rule, run.failed.values)
-			why.Expr = b.text(run.machine.model.Asserts[f.Assert].Expr)
+			b := run.blamer(run.failed.Rule, run.failed.Values)
+			why.Expr = b.text(run.Machine.Model.Asserts[f.Assert].Expr)
 			why.FalseConjunct = why.Expr
 		}
 		return why, wanted(f)
 	}
-	x := run.machine
+	x := run.Machine
 	try := func(rule *syntax.Rule, args []int64, e syntax.Expr) (Why, bool) {
-		values, ok := x.resolve(rule, args, run.last)
+		values, ok := x.Resolve(rule, args, run.Last)
 		if e == nil || !ok {
 			return Why{}, false
 		}
@@ -63,17 +63,17 @@ func (run *Run) WhyFailed(wanted func(*murphi.Failure) bool) (Why, bool) {
 			b.enter(rule, values)
 			b.leaf(e)
 		})
-		if early == nil || early.failure == nil || !wanted(early.failure) {
+		if early == nil || early.Failure == nil || !wanted(early.Failure) {
 			return Why{}, false
 		}
-		return Why{Expr: b.conjunct, FalseConjunct: b.conjunct, Values: b.values, Failure: early.failure}, true
+		return Why{Expr: b.conjunct, FalseConjunct: b.conjunct, Values: b.values, Failure: early.Failure}, true
 	}
 	first := func(rules []*syntax.Rule, of func(*syntax.Rule) syntax.Expr) (Why, bool) {
 		for _, rule := range rules {
 			if rule.Off || rule.Prop == syntax.Assume {
 				continue
 			}
-			for _, args := range x.instances(rule, run.last) {
+			for _, args := range x.Instances(rule, run.Last) {
 				if why, found := try(rule, args, of(rule)); found {
 					return why, true
 				}
@@ -81,12 +81,12 @@ func (run *Run) WhyFailed(wanted func(*murphi.Failure) bool) (Why, bool) {
 		}
 		return Why{}, false
 	}
-	why, found := first(x.model.Rules, func(r *syntax.Rule) syntax.Expr { return r.Guard })
+	why, found := first(x.Model.Rules, func(r *syntax.Rule) syntax.Expr { return r.Guard })
 	if !found {
-		why, found = first(x.model.Properties, func(r *syntax.Rule) syntax.Expr { return r.Expr })
+		why, found = first(x.Model.Properties, func(r *syntax.Rule) syntax.Expr { return r.Expr })
 	}
 	if !found {
-		why, found = first(x.model.Rules, while)
+		why, found = first(x.Model.Rules, while)
 	}
 	return why, found
 }
@@ -94,16 +94,16 @@ func (run *Run) WhyFailed(wanted func(*murphi.Failure) bool) (Why, bool) {
 // blamer looks for the part of an expression that makes it false.
 type blamer struct {
 	*run
-	printer  *printer
+	printer  *Printer
 	names    map[syntax.Decl]string // what parameters are printed as
 	conjunct string
 	values   []model.Var
 }
 
 func (run *Run) blamer(rule *syntax.Rule, values []int64) *blamer {
-	b := &blamer{run: run.machine.run(slices.Clone(run.last)), printer: run.printer, names: map[syntax.Decl]string{}}
+	b := &blamer{run: run.Machine.run(slices.Clone(run.Last)), printer: run.Printer, names: map[syntax.Decl]string{}}
 	for i, q := range rule.Params {
-		b.names[q] = b.printer.value(q.Type, values[i])
+		b.names[q] = b.printer.Value(q.Type, values[i])
 	}
 	return b
 }
@@ -194,7 +194,7 @@ func (b *blamer) witness(e *syntax.Quant, good func() bool, body syntax.Expr) {
 		if good() {
 			return true
 		}
-		b.names[e.Var] = b.printer.value(e.Var.Type, b.vars().of(e.Var).cells[0].n)
+		b.names[e.Var] = b.printer.Value(e.Var.Type, b.vars().of(e.Var).cells[0].n)
 		b.blame(body)
 		return false
 	})
@@ -218,7 +218,7 @@ func (b *blamer) blameCall(e *syntax.Call) bool {
 			return false
 		}
 		inner.vars.set(p, b.argument(e.Args[i], p.Type))
-		b.names[p] = b.printer.value(p.Type, inner.vars.of(p).cells[0].n)
+		b.names[p] = b.printer.Value(p.Type, inner.vars.of(p).cells[0].n)
 	}
 	b.frames = append(b.frames, inner)
 	b.blame(ret.X)

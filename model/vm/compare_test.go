@@ -10,7 +10,7 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"lockcheck/model"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -158,10 +158,10 @@ func lines(m map[string]int) []string {
 	return list
 }
 
-// oracle runs the naive interpreter. An invariant that is never violated
+// interpreted runs the naive interpreter. An invariant that is never violated
 // keeps it going to the end; only an error of the model stops it: depth -1.
-func oracle(m *syntax.Model, symmetry, ranks bool) (report, []sighting) {
-	o := interpreter.Check(m, interpreter.Options{Symmetry: symmetry, Ranks: ranks})
+func interpreted(m *syntax.Model, symmetry, ranks bool) (report, []sighting) {
+	o := oracle.Check(m, oracle.Options{Symmetry: symmetry, Ranks: ranks})
 	if f := o.Spec; f != nil {
 		return report{Depth: -1}, []sighting{{len(f.Steps), f.Failure.Kind, f.Failure.At}}
 	}
@@ -180,7 +180,7 @@ func oracle(m *syntax.Model, symmetry, ranks bool) (report, []sighting) {
 		case "liveness":
 			continue
 		}
-		if p.Decision == interpreter.Violated {
+		if p.Decision == oracle.Violated {
 			verdicts[name] = p.Depth
 			if f := p.Trace.Failure; f != nil {
 				failures = append(failures, sighting{p.Depth, f.Kind, f.At})
@@ -221,7 +221,7 @@ func agree(t *testing.T, text string) {
 				continue // nothing to reduce
 			}
 			if i == 0 {
-				want, failures = oracle(p.Tree, len(p.symmetric) > 0, mode.ranks == On)
+				want, failures = interpreted(p.Tree, len(p.symmetric) > 0, mode.ranks == On)
 			}
 			got := searchWith(t, p, i == 2)
 			where := fmt.Sprintf("symmetry off=%d, ranks off=%d, %s", mode.symmetry, mode.ranks, []string{"specialised", "general", "batched"}[i])

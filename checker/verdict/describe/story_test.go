@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
+	"lockcheck/model/interpreter/retell"
 )
 
 func checkLibrary(t testing.TB, name string, options ...verify.Option) (*plan.Plan, *report.Report) {
@@ -160,7 +161,7 @@ func BenchmarkReorder(b *testing.B) {
 		}
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				run.Reorder(nil, nil)
+				retell.Reorder(run, nil, nil)
 			}
 		})
 	}

@@ -22,6 +22,7 @@ import (
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 )
 
 // TestCorpus checks every model of testdata/corpus as a user would, and holds
@@ -212,11 +213,11 @@ func (e expectations) hold(t *testing.T, got answer) {
 func naiveAnswer(t *testing.T, file string, flags []string) answer {
 	var a answer
 	p := cli.PlanForTest(t, file, flags)
-	opt := interpreter.Options{
+	opt := oracle.Options{
 		Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties,
 		Deadlock: interpreter.Deadlock(p.Deadlock), MaxStates: int(p.Request.MaxStates), MaxDepth: p.Request.MaxDepth,
 	}
-	o := interpreter.Check(p.Model, opt)
+	o := oracle.Check(p.Model, opt)
 	a.States, a.Transitions, a.Depth = o.States, o.Transitions, o.Depth
 	for _, c := range o.Covers {
 		a.Covers = append(a.Covers, covered{c.Name, c.Reached})
@@ -240,7 +241,7 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 	return a
 }
 
-func namedSteps(t *testing.T, p *plan.Plan, trace *interpreter.Trace) []string {
+func namedSteps(t *testing.T, p *plan.Plan, trace *oracle.Trace) []string {
 	run, err := interpreter.Replay(p.Model, trace.Start, trace.Steps, p.Ranks)
 	if err != nil {
 		t.Fatal(err)

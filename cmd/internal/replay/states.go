@@ -5,6 +5,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/oracle"
 )
 
 // Observer evaluates observe functions on single states.
@@ -17,7 +18,7 @@ func NewObserver(p *plan.Plan, funcs ...string) *Observer {
 
 // Explore returns the graph of all states, or nil if there are more than limit.
 func Explore(p *plan.Plan, limit int) *report.StateGraph {
-	g, ok := interpreter.Explore(p.SearchedModel(), interpreter.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
+	g, ok := oracle.Explore(p.SearchedModel(), oracle.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
 	if !ok {
 		return nil
 	}

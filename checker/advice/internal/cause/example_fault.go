@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
+	"lockcheck/model/interpreter/retell"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -73,7 +74,7 @@ func runToGoal(ctx context.Context, check *plan.Plan, goals []goal, effort plan.
 		if err != nil {
 			return nil, err
 		}
-		times := run.SlowTimes(check.Settings.Delay)
+		times := retell.SlowTimes(run, check.Settings.Delay)
 		if times == nil {
 			times = found.Trace.Times
 		}

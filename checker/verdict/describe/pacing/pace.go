@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/script"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 	"lockcheck/model/murphi"
 )
 
@@ -96,18 +97,18 @@ func (c check) stretchFaults(violation *checker.PropertyResult) *checker.Trace {
 		return violation.Trace
 	}
 	stretched := *violation.Trace
-	stretched.Times = run.SpreadTimes(c.Settings.Delay)
+	stretched.Times = retell.SpreadTimes(run, c.Settings.Delay)
 	if stretched.Times == nil {
 		return violation.Trace
 	}
 
 	// A shortest run omits steps such as the rival's release. Time cannot pass while one is due, so the
 	// rival's whole job lands on the last instant. Add those steps if that spreads the run out.
-	longerRun := run.WithDueSteps(c.Settings.Delay)
+	longerRun := retell.WithDueSteps(run, c.Settings.Delay)
 	if longerRun == nil {
 		return &stretched
 	}
-	longer := c.untilViolation(violation, longerRun, longerRun.SpreadTimes(c.Settings.Delay))
+	longer := c.untilViolation(violation, longerRun, retell.SpreadTimes(longerRun, c.Settings.Delay))
 	if longer != nil && finalSteps(longer.Times) < finalSteps(stretched.Times) {
 		return longer
 	}

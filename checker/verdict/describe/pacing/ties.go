@@ -8,13 +8,14 @@ import (
 	"lockcheck/checker/engine"
 	"lockcheck/checker/report"
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 )
 
 // A search takes each step as early as it can, so two timers of one length often end together. The
 // run then seems to need that coincidence, and looks the same before and after the real bug is fixed.
 
 // tieFinder returns the finder for a trace that violates a property, or nil if it is not of this model.
-func (c check) tieFinder(property string, t *checker.Trace) *interpreter.TieFinder {
+func (c check) tieFinder(property string, t *checker.Trace) *retell.TieFinder {
 	run, err := engine.Replay(t, c.Model, c.Ranks)
 	if err != nil {
 		return nil
@@ -23,7 +24,7 @@ func (c check) tieFinder(property string, t *checker.Trace) *interpreter.TieFind
 		judge := c.newJudge()
 		return slices.Contains(judge.Broken(other), judge.Row(property))
 	}
-	return &interpreter.TieFinder{Run: run, Delay: c.Settings.Delay, Violates: violates}
+	return &retell.TieFinder{Run: run, Delay: c.Settings.Delay, Violates: violates}
 }
 
 // withoutTies returns a counterexample with times that need no tie, or nil if it finds none.
@@ -40,7 +41,7 @@ func (c check) withoutTies(property string, t *checker.Trace) *checker.Trace {
 	return &untied
 }
 
-func (c check) tieOf(violation *checker.PropertyResult) *interpreter.Tie {
+func (c check) tieOf(violation *checker.PropertyResult) *retell.Tie {
 	finder := c.tieFinder(violation.Name, violation.Trace)
 	if finder == nil {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/retell"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
@@ -59,7 +59,7 @@ func (c check) timers(t *checker.Trace) []report.Timer {
 	interval := c.renewalInterval(renewals)
 
 	timers := []report.Timer{}
-	for _, clock := range run.Timers() {
+	for _, clock := range retell.Timers(run) {
 		timer := c.describeTimer(clock)
 		expires := slices.Contains(expiries, clock.Rule)
 		switch {
@@ -80,7 +80,7 @@ func (c check) timers(t *checker.Trace) []report.Timer {
 }
 
 // describeTimer converts a clock of the interpreter to a timer of no special kind, with its bounds.
-func (c check) describeTimer(clock interpreter.Timer) report.Timer {
+func (c check) describeTimer(clock retell.Timer) report.Timer {
 	delay := c.Settings.Delay(clock.Rule)
 	return report.Timer{
 		Kind:      report.OtherTimer,
@@ -161,7 +161,7 @@ func (c check) usesDelayOf(rule *syntax.Rule) bool {
 }
 
 // actorOf returns the client that takes the step of a timer, or "".
-func actorOf(clock interpreter.Timer) string {
+func actorOf(clock retell.Timer) string {
 	position := 0 // in Args, which omits the parameters that are ordinals
 	for i, param := range clock.Rule.Params {
 		if i == clock.Rule.ActorParam() {

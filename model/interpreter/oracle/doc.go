@@ -1,0 +1,8 @@
+// Package oracle decides, for tests, what packages engine and timed decide, in the simplest way:
+// with the reference interpreter, all states in a Go map, and every step kept.
+//
+// [Check] searches without durations, and [Ticks] in discrete time. [Shortest] lists all shortest
+// counterexamples, and [Explore] the whole graph. A claim is a property that a search decides, and
+// a sighting is one violation of it. An orbit is the states that differ only in the names of
+// scalarset values. With symmetry on, all states are visited all the same, and orbits counted.
+package oracle
