@@ -43,6 +43,7 @@ func TestAgreesWithRelease(t *testing.T) {
 	t.Run("manual", c.compareManual)
 	t.Run("flags", c.compareListedFlags)
 	t.Run("go", c.compareGoPrograms)
+	t.Run("names", c.comparePromisedNames)
 	t.Run("keys", c.compareWrittenKeys)
 	for i, r := range coreRequests() {
 		t.Run(r.String(), func(t *testing.T) {
@@ -87,7 +88,7 @@ func (c *comparison) note(kind string) {
 // requireEveryKind notices if the release rejects all commands of a kind, so that none was compared.
 func (c *comparison) requireEveryKind(t *testing.T) {
 	t.Logf("%d comparisons", len(c.compared))
-	for _, kind := range []string{"manual", "flag", "go", "library", "copy", "includes", "replay", "gate", "table", "suite"} {
+	for _, kind := range []string{"manual", "flag", "go", "name", "library", "copy", "includes", "replay", "gate", "table", "suite"} {
 		if !slices.Contains(c.compared, kind) {
 			t.Errorf("nothing of the kind %q was compared", kind)
 		}
