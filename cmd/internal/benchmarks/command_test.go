@@ -156,6 +156,7 @@ func BenchmarkFullCheck(b *testing.B) {
 		{args: "check etcd-fencing --clients 3"},
 		{args: "check etcd-fencing --clients 3 --memory 64MiB"},
 		{args: "check ttl-fencing --clients 4"},
+		{args: "simulate ttl-fencing", status: 3}, // one state at a time, so it needs the guard filter
 		{args: "check lease --clients 3 --rounds 6 --symmetry off --ranks off"},
 		{args: "check lease --clients 3 --rounds 8 --symmetry off --ranks off"},
 		{args: "compare --no-cache", suite: ttlSweep(1000)},
@@ -201,6 +202,7 @@ func BenchmarkTimed(b *testing.B) {
 		{args: "check etcd-fencing --pause 100s --clients 3 --quiet"},
 		{args: "check etcd-fencing --pause 100s --clients 3"},
 		{args: "check zkqueue --pause 5s --clients 3"},
+		{args: "check ttl-fencing --timing bounded --faults pause --max-pause 1s"}, // needs the lookahead
 	})
 }
 
