@@ -3,4 +3,8 @@
 //
 // Package bfs visits the states, package visited remembers them, and package counterexample
 // finds a shortest path to a violation. Package engine runs the three.
+//
+// A gap is a reason why complete searches do not answer the request, which makes a SAFE INCOMPLETE. A
+// variation is the check with another value in place of a default, such as a third client. A shortfall is a
+// search of one that ran out of its budget.
 package checker

@@ -27,7 +27,7 @@ type Trace struct {
 	Times []*big.Rat
 	// Flows say which step made which possible, by later step; Decisive are the
 	// steps without which the last one would have done no harm. Both are found by
-	// taking back what a step changed: see package interpreter.
+	// taking back what a step changed: see package retell.
 	Flows    []model.Flow
 	Decisive []int
 	// Idle are steps without which the others are still a run that ends in the

@@ -12,6 +12,8 @@
 // properties (property). [Simulate] makes random walks instead, [Explore]
 // returns a small state graph, and [Judge] serves searches in other packages.
 //
+// A claim is anything that a state or a step can violate: a property, an assertion or the absence of errors.
+//
 // # Guarantees
 //
 // Exact: whole states are stored and compared, so a hash collision cannot hide
@@ -32,7 +34,7 @@
 // false. A list that does not replay, or does not end in the violation, is an internal error.
 //
 // A step's sentence comes from its rule's say annotation, and tokens.go removes the tokens from it if
-// storage does not check them. The interpreter also works out which step depends on which (Flows), and
+// storage does not check them. Package retell works out which step depends on which (Flows), and
 // without which steps the last one would be harmless (Decisive). Renderers build the causes from those.
 //
 // # Limits

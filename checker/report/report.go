@@ -1,8 +1,13 @@
-// Package report defines the results that package verify produces and package
-// out renders: a [Report] for one check, and an [Explanation], [Threshold] or
-// [Map] for the analyses that are made of many checks.
+// Package report defines the results that package out renders: a [Report] for one check, and an
+// [Explanation], [Threshold] or [Map] for the analyses that are made of many checks. Packages verdict,
+// advice and compare produce them.
 //
 // The types are plain data, apart from [Report.Timers] and [Report.Pace]. Nothing here searches or prints.
+//
+// A harm is what a violated property means to the user, such as lost data. A flaw is a harm with a run that
+// shows it. An exposure is what a fault does to a lock, as it is and with its fix. A caveat is a warning or an
+// assumption that a result rests on. A claim is the check that establishes one of its statements. A gap is a
+// reason why complete searches do not answer the request, which makes a SAFE INCOMPLETE.
 package report
 
 import (

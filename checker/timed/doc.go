@@ -2,6 +2,9 @@
 // earliest and a latest bound, and the question is whether some timing within
 // them leads to a violation.
 //
+// A poll is a short loop beside a long timer. A leap lets time pass over many of its rounds at once, and a
+// witness is an exact run for what a leap has found.
+//
 // # What is searched
 //
 // A point of a run is a canonical state with a value for every clock that runs
@@ -38,7 +41,7 @@
 //
 // Subsumption keeps the number of zones finite. It changes neither the reachable
 // states nor their depths, because no guard compares two clocks. Tests compare
-// the results with unit ticks in package interpreter.
+// the results with unit ticks in package oracle.
 //
 // A permutation of clients renames the clocks of a state together with it; that
 // a state looks the same under several of them is not made use of for its zones.

@@ -1,6 +1,9 @@
 // Package verdict is the stage Decide: it runs every search that can change the exit status of a check.
 // [report.Decide] ranks their results. Start at [Check]. The cells of a table continue with [Pursue].
 //
+// A harm is what a violated property means to the user, such as lost data. A doubt is a way in which the
+// user's program may differ from the settings that were read from its files.
+//
 // # The searches of a check
 //
 // [Reach] runs these in order, each only if the request and the results so far call for it:

@@ -29,16 +29,22 @@ func TestArchitecture(t *testing.T) {
 	for _, row := range regexp.MustCompile(`(?m)^\| ([a-z]+) \|.*\|(.*)\|$`).FindAllStringSubmatch(page, -1) {
 		for _, m := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(row[2], -1) {
 			listed[m[1]] = row[1]
-			if _, err := os.Stat("../../" + strings.TrimSuffix(m[1], "/...")); err != nil {
+			if _, err := os.Stat("../../" + m[1]); err != nil {
 				t.Errorf("the table lists %s, which does not exist", m[1])
 			}
 		}
 	}
 	layer := map[string]string{}
 	for pkg := range imports {
-		layer[pkg] = listed[pkg]
-		for dir := pkg; dir != "." && layer[pkg] == ""; dir = path.Dir(dir) {
-			layer[pkg] = listed[dir+"/..."]
+		for dir := pkg; dir != "."; dir = path.Dir(dir) {
+			isOnlyItself := dir == "checker" && pkg != dir
+			if listed[dir] == "" || isOnlyItself {
+				continue
+			}
+			if layer[pkg] != "" {
+				t.Errorf("the table has an exception for %s", pkg)
+			}
+			layer[pkg] = listed[dir]
 		}
 		if top, _, _ := strings.Cut(pkg, "/"); !slices.Contains([]string{"cmd", "model", "checker", "specs", "out"}, top) {
 			t.Errorf("%s is outside the five code folders", pkg)
@@ -60,8 +66,12 @@ func TestArchitecture(t *testing.T) {
 		"lockcheck/model/symmetry": {"checker", "model/vm"},
 
 		// Front ends share one way to the interpreter.
-		"lockcheck/model/interpreter": {"checker", "cmd/internal/replay"},
+		"lockcheck/model/interpreter": {"checker", "cmd/internal/replay", "model/interpreter"},
 		"Judge":                       {"checker", "cmd/internal/replay"},
+
+		// Only tests use the reference searches.
+		"lockcheck/model/interpreter/oracle":  {"model/interpreter/runtest"},
+		"lockcheck/model/interpreter/runtest": {},
 	}
 	for pkg, names := range imports {
 		if layer[pkg] == "" {

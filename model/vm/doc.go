@@ -8,6 +8,8 @@
 //	m.Starts(&out)             // out.States holds the start states
 //	m.Expand(s, &out)          // ... and the successors of s
 //
+// A stall is a pause, a delay or a partition, which a search for lost data may forget.
+//
 // It agrees with the interpreter of package model/interpreter on everything that
 // both report: states, enabled instances, failures and where they are. It does
 // not search, store or print.

@@ -8,6 +8,8 @@
 // The package does no input of its own: files come from the function that is
 // handed in.
 //
+// A pin records where a config file has a setting, and whether the check reads or ignores it.
+//
 // It supports lockcheck's own packages and is no part of the API: any release may change it.
 package suite
 

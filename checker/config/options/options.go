@@ -1,5 +1,8 @@
 // Package options translates a product's own option names and units, from a request or
 // from a deployed file, into the flags of its model.
+//
+// A doubt is a way in which the program may differ from the settings that were read. A pin is a line of a
+// suite that records a setting's place, and whether the user wants it read or ignored.
 package options
 
 import (

@@ -1,5 +1,7 @@
 // Package stamps reduces the states of a model whose job reads before it writes. It derives a model
 // in which all stale reads have one number. README.md says why that is sound.
+//
+// A stamp is what a write carries for the observer, including the number of the read that it is based on.
 package stamps
 
 import (

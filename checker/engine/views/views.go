@@ -9,6 +9,8 @@
 //
 // A static analysis bounds how much wider these states must be, and rejects models
 // for which it finds no bound. README.md has the soundness argument.
+//
+// A pin is an extra variable that shows whether a step has renumbered the tokens.
 package views
 
 import (

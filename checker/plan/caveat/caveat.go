@@ -1,5 +1,9 @@
-// Package caveat is the stage Describe: it says what a result rests on. It computes one list of warnings
-// and assumptions from the model, the request and the result, which every output format then shows.
+// Package caveat says what a result rests on. It computes one list of caveats, which are warnings
+// and assumptions, from the model, the request and the result, which every output format then shows.
+//
+// A gap is a reason why complete searches do not answer the request, which makes a SAFE INCOMPLETE. A hazard
+// is a dangerous situation that the model names, such as a lease that expires under its holder. A SAFE whose
+// search never reaches one has tested little.
 package caveat
 
 import (

@@ -18,7 +18,7 @@ import (
 	"lockcheck/checker/verdict/durations"
 )
 
-// Result is the stage Describe. It returns the full report of a result of [report.Decide], and
+// Result returns the full report of a result of [report.Decide], and
 // never changes its verdict.
 func Result(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Report {
 	if res.Gaps != nil { // the caveats and conditions are those of what the searches have shown

@@ -10,4 +10,6 @@
 //	compare    [TableOf]
 //
 // The other exported functions word single steps, states and commands, for pictures and CI reports.
+//
+// Package report defines the words harm, flaw, exposure, caveat, claim and gap.
 package describe
