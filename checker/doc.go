@@ -5,6 +5,6 @@
 // finds a shortest path to a violation. Package engine runs the three.
 //
 // A gap is a reason why complete searches do not answer the request, which makes a SAFE INCOMPLETE. A
-// variation is the check with another value in place of a default, such as a third client. A shortfall is a
-// search of one that ran out of its budget.
+// variation is the check with another value in place of a default, such as a third client,
+// that has a violation. A shortfall is a search for one that has decided only a part.
 package checker

@@ -12,7 +12,7 @@
 // properties (property). [Simulate] makes random walks instead, [Explore]
 // returns a small state graph, and [Judge] serves searches in other packages.
 //
-// A claim is anything that a state or a step can violate: a property, an assertion or the absence of errors.
+// A claim is anything that a run can violate: a property, an assertion or the absence of errors.
 //
 // # Guarantees
 //

@@ -58,7 +58,7 @@ type Options struct {
 	// NoTraces leaves out the counterexamples, which can cost more than a small search.
 	NoTraces bool
 	// NaturalOrder reorders the steps of each counterexample for a reader: see
-	// [lockcheck/model/interpreter.Run.Reorder].
+	// [lockcheck/model/retell.Reorder].
 	NaturalOrder bool
 	// AllShortest asks how many shortest counterexamples every violated property
 	// has.

@@ -10,7 +10,7 @@
 // Goroutines may share a target, but not a plan. For untrusted input, set [request.Limits] and open the
 // target with [Library] or [FromText], which read no model from disk.
 //
-// A stall is a pause, a delay or a partition: it holds a client up, and changes nothing else. A slice is the
+// A stall only holds a client up, as a pause, a delay or a partition does. A slice is the
 // model without the variables that cannot affect some properties.
 //
 // # One search

@@ -16,7 +16,7 @@ import (
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model"
 	"lockcheck/model/effort"
-	"lockcheck/model/interpreter/oracle"
+	"lockcheck/model/interpreter/explore"
 )
 
 func randomFairModel(seed uint64) string {
@@ -52,11 +52,11 @@ func randomFairModel(seed uint64) string {
 // starves decides the property of a random model for client A by a greatest fixed
 // point, without strongly connected components. It keeps the states from which, for
 // each action, a run can stay in the set and take the action or see it disabled.
-func starves(g *oracle.Graph) bool {
+func starves(g *explore.Graph) bool {
 	at := func(s int, value string) bool {
 		return slices.ContainsFunc(g.States[s].State.Vars, func(v model.Var) bool { return v.Path == "at[A]" && v.Value == value })
 	}
-	actions := map[string][]oracle.GraphEdge{}
+	actions := map[string][]explore.GraphEdge{}
 	for _, e := range g.Edges {
 		if name := e.Step.Rule + e.Step.Args[0].Value; e.Step.Fault == "" {
 			actions[name] = append(actions[name], e)
@@ -104,7 +104,7 @@ func TestFairAgreesWithNaiveSearch(t *testing.T) {
 			t.Fatalf("%v\n%s", err, text)
 		}
 		want := checker.Safe
-		if g, _ := oracle.Explore(p.Model, oracle.Options{Ranks: true}, 1000); starves(g) {
+		if g, _ := explore.Model(p.Model, explore.Options{Ranks: true}, 1000); starves(g) {
 			want = checker.Unsafe
 		}
 		if got := plantest.CheckWith(t, text, verify.Fair()).Result.Verdict; got != want {

@@ -4,7 +4,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
 	"lockcheck/checker/plan/budget"
-	"lockcheck/checker/plan/internal/stuck"
+	"lockcheck/checker/plan/internal/timedstuck"
 	"lockcheck/model"
 	"lockcheck/model/interpreter/retell"
 )
@@ -53,8 +53,8 @@ func (p *Plan) StuckRunInTime(violation checker.PropertyResult) (_ checker.Prope
 	return p.Replay(violation)
 }
 
-func (p *Plan) recovery(property string, size budget.Size) stuck.Recovery {
-	return stuck.Recovery{
+func (p *Plan) recovery(property string, size budget.Size) timedstuck.Recovery {
+	return timedstuck.Recovery{
 		Timed: p.Model, Property: property, Delay: p.Settings.Delay,
 		MaxStates: int(size.States), MaxTimedStates: int(size.Zones),
 	}

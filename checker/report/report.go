@@ -5,9 +5,9 @@
 // The types are plain data, apart from [Report.Timers] and [Report.Pace]. Nothing here searches or prints.
 //
 // A harm is what a violated property means to the user, such as lost data. A flaw is a harm with a run that
-// shows it. An exposure is what a fault does to a lock, as it is and with its fix. A caveat is a warning or an
-// assumption that a result rests on. A claim is the check that establishes one of its statements. A gap is a
-// reason why complete searches do not answer the request, which makes a SAFE INCOMPLETE.
+// shows it. An exposure is what each fault does to a lock, as it is and with its fix. A caveat is a warning or an
+// assumption that a result rests on. A claim is the check that establishes a warning, a limit or a promise.
+// A gap is a reason why complete searches do not answer the request, which makes a SAFE INCOMPLETE.
 package report
 
 import (

@@ -52,7 +52,7 @@ func TestArchitecture(t *testing.T) {
 	}
 	// The rest of the code runs in a browser too, and knows no command line.
 	restricted := map[string][]string{
-		"os":                   {"cmd/", "checker/plan", "checker/advice/internal/diagnose", "checker/config", "checker/visited/disk", "checker/locksim", "checker/locktest", "checker/verify/plantest", "checker/compare", "model/textfile", "model/effort"},
+		"os":                   {"cmd/", "checker/plan", "checker/advice/internal/diagnose", "checker/config", "checker/visited/disk", "checker/locksim", "checker/locktest", "checker/verify/plantest", "checker/compare", "model/textfile", "model/effort", "model/interpreter/runtest"},
 		"syscall":              {"cmd/", "checker/visited/disk"},
 		"lockcheck/checker":    {"checker", "cmd/", "out"},
 		"lockcheck/cmd":        {"cmd/"},

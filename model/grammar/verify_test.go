@@ -15,6 +15,7 @@ import (
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/model"
+	"lockcheck/model/interpreter/explore"
 	"lockcheck/model/interpreter/oracle"
 	"lockcheck/model/murphi"
 )
@@ -76,7 +77,7 @@ func TestFairChecksAgree(t *testing.T) {
 		if got == checker.Undecided {
 			return "undecided"
 		}
-		g, _ := oracle.Explore(p.Model, oracle.Options{Ranks: true}, 100)
+		g, _ := explore.Model(p.Model, explore.Options{Ranks: true}, 100)
 		if want := violatesLeadsTo(p, g); want != (got == checker.Violated) {
 			t.Errorf("seed %d: %v, but the interpreter's graph has a fair violation: %t\n%s", seed, got, want, text)
 		}
@@ -86,7 +87,7 @@ func TestFairChecksAgree(t *testing.T) {
 
 // violatesLeadsTo shrinks the states without the goal to those from which a run can
 // stay among them and be fair to every action, and looks for the trigger there.
-func violatesLeadsTo(p *plan.Plan, g *oracle.Graph) bool {
+func violatesLeadsTo(p *plan.Plan, g *explore.Graph) bool {
 	tokens, optional := map[string]bool{}, map[string]bool{}
 	for _, r := range p.Model.Rules {
 		optional[r.Title] = r.Ann.Optional
@@ -94,7 +95,7 @@ func violatesLeadsTo(p *plan.Plan, g *oracle.Graph) bool {
 			tokens[q.Name] = q.Type.Ordinal
 		}
 	}
-	actions := map[string][]oracle.GraphEdge{}
+	actions := map[string][]explore.GraphEdge{}
 	for _, e := range g.Edges {
 		if optional[e.Step.Rule] {
 			continue
@@ -111,7 +112,7 @@ func violatesLeadsTo(p *plan.Plan, g *oracle.Graph) bool {
 		for edges := range maps.Values(actions) {
 			fair := slices.Clone(waiting)
 			for _, e := range edges {
-				fair[e.From] = slices.ContainsFunc(edges, func(f oracle.GraphEdge) bool { return f.From == e.From && waiting[f.From] && waiting[f.To] })
+				fair[e.From] = slices.ContainsFunc(edges, func(f explore.GraphEdge) bool { return f.From == e.From && waiting[f.From] && waiting[f.To] })
 			}
 			for range g.States {
 				for i := range g.Edges {

@@ -24,8 +24,8 @@
 //   - why.go and lowering.go name the condition or the statement that fails.
 //
 // The packages below this one build on it, and share no more with the compiler: retell makes a run
-// easier to read, ticks runs a model in discrete time, and oracle has the searches that tests
-// compare the engine with.
+// easier to read, ticks runs a model in discrete time, explore lists a small model's graph, and oracle
+// has the searches that tests compare the engine with.
 //
 // Ordinals are numbers of any size here. Two states that differ only by an
 // order-preserving renaming of them are the same state (see [Machine.Reduce]).

@@ -23,8 +23,8 @@ type Run struct {
 
 	Machine *Machine
 	Printer *Printer
-	Path    []Fired // the start state, then the steps
-	Last    []Cell
+	Path    []Fired     // the start state, then the steps
+	Last    []Cell      // the state at the end
 	failed  Fired       // the step that failed
 	trail   []model.Var // what its last statement had read
 }
@@ -145,6 +145,7 @@ func (run *Run) fire(rules []*syntax.Rule, step Step, state []Cell) (Fired, erro
 	return Fired{step, rule, values, state, state, look.reads}, nil
 }
 
+// AssumeFailedAtStart returns the failure of a start state that breaks an assumption.
 func AssumeFailedAtStart(assume syntax.Expr) *murphi.Failure {
 	return &murphi.Failure{
 		Kind: murphi.AssumeFailedAtStart, At: assume.Place(), Assert: -1,

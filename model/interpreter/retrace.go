@@ -129,7 +129,7 @@ func (r *retracer) step(i int, rec Recorded) *Misfit {
 	if f := r.run.Failure; f != nil {
 		return &Misfit{Step: i, Reason: "the step before it failed: " + f.Detail}
 	}
-	x, state := r.run.Machine, r.Now()
+	x, state := r.run.Machine, r.State()
 	var first *Fired
 	for _, rule := range x.Model.Rules {
 		if rec.Rule != "" && rule.Title != rec.Rule {
@@ -251,7 +251,7 @@ func (r *retracer) whyNot(rec Recorded) (Why, string) {
 	if len(titled) == 0 {
 		return Why{}, "there is no rule " + rec.Rule
 	}
-	_, d, ok := f.first(titled, rec.planned(rules), r.Now())
+	_, d, ok := f.first(titled, rec.planned(rules), r.State())
 	if ok {
 		return Why{}, rec.Call(rules) + " chooses an ordinal that is not there"
 	}
@@ -299,7 +299,7 @@ func (r *retracer) closest(rec Recorded) []string {
 	var all []near
 	for _, s := range r.Enabled() {
 		trial := &Run{Machine: r.run.Machine}
-		f, err := trial.fire(r.run.Machine.Model.Rules, s, r.Now())
+		f, err := trial.fire(r.run.Machine.Model.Rules, s, r.State())
 		if err != nil {
 			continue
 		}

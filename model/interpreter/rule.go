@@ -17,6 +17,7 @@ type Step struct {
 	Args []int64
 }
 
+// CompareSteps orders steps by the number of their rule, and then by their arguments.
 func CompareSteps(a, b Step) int {
 	if a.Rule != b.Rule {
 		return a.Rule - b.Rule

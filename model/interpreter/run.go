@@ -18,6 +18,7 @@ type Machine struct {
 	places map[*syntax.Type][]int // of an ordinal type: the cells of that type
 }
 
+// NewMachine prepares a checked model. With ranks, its ordinals stand for their order only.
 func NewMachine(m *syntax.Model, ranks bool) *Machine {
 	x := &Machine{Model: m, Ranks: ranks, top: map[syntax.Expr]bool{}, places: map[*syntax.Type][]int{}}
 	for _, v := range m.Vars {

@@ -38,7 +38,7 @@ func NewTimedWalk(m *syntax.Model, start Step, ranks bool, delay func(*syntax.Ru
 	}
 	walk.run.Printer = NewPrinter(walk.run.Machine, nil)
 	w := &watch{run: walk.run, ClockSet: NewClockSet(walk.run.Machine), delay: delay, now: new(big.Rat)}
-	w.look(walk.Now(), nil)
+	w.look(walk.State(), nil)
 	return &TimedWalk{walk: walk, watch: w}, nil
 }
 
@@ -53,7 +53,7 @@ func (w *TimedWalk) Run() *Run { return w.walk.Run() }
 
 // State is the state now. Ordinals that were chosen between others are not
 // numbered yet as the run will number them.
-func (w *TimedWalk) State() model.State { return w.watch.run.Printer.State(w.walk.Now()) }
+func (w *TimedWalk) State() model.State { return w.watch.run.Printer.State(w.walk.State()) }
 
 // Options returns the steps whose guards hold now, in the order of their rules
 // and arguments: those that can be taken now, and those for which it is too
@@ -70,7 +70,7 @@ func (w *TimedWalk) Options() []Option {
 			continue
 		}
 		o := Option{Step: t.Step, Rule: rule, Earliest: w.watch.now}
-		values, _ := w.watch.Resolve(rule, t.Args, w.walk.Now())
+		values, _ := w.watch.Resolve(rule, t.Args, w.walk.State())
 		for i, q := range rule.Params {
 			o.Args = append(o.Args, w.watch.run.Printer.Value(q.Type, values[i]))
 		}
@@ -114,7 +114,7 @@ func (w *TimedWalk) Wait(until *big.Rat) error { return w.watch.wait(until) }
 // Take takes a step now. It is an error if it cannot be taken yet.
 func (w *TimedWalk) Take(step Step) error {
 	run := w.walk.run
-	next, err := run.fire(run.Machine.Model.Rules, step, w.walk.Now())
+	next, err := run.fire(run.Machine.Model.Rules, step, w.walk.State())
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ type ClockSet struct {
 	named  map[string]*syntax.Rule
 }
 
+// NewClockSet returns a set that has met no clock yet.
 func NewClockSet(m *Machine) *ClockSet {
 	t := &ClockSet{Machine: m, number: map[string]int{}, named: map[string]*syntax.Rule{}}
 	for _, r := range m.Model.Rules {

@@ -38,7 +38,7 @@ func (w *Walk) Run() *Run {
 // not depend on the length of the walk. Its Start is the state before that step.
 func (w *Walk) Tail() *Run {
 	path := slices.Clone(w.run.Path[max(w.Len()-1, 0):])
-	run := &Run{Machine: w.run.Machine, Printer: w.printer(), Path: path, Last: w.Now(), Failure: w.run.Failure}
+	run := &Run{Machine: w.run.Machine, Printer: w.printer(), Path: path, Last: w.State(), Failure: w.run.Failure}
 	if run.Failure != nil {
 		run.failed = path[len(path)-1]
 		run.trail = run.Printer.reads(run.failed.reads)
@@ -77,7 +77,8 @@ func (run *Run) StartNumber() int {
 	return -1
 }
 
-func (w *Walk) Now() []Cell { return w.run.Path[len(w.run.Path)-1].After }
+// State returns the state after the last step.
+func (w *Walk) State() []Cell { return w.run.Path[len(w.run.Path)-1].After }
 
 func (w *Walk) printer() *Printer {
 	if w.told == nil {
@@ -95,7 +96,7 @@ func (w *Walk) Enabled() []Step {
 	if w.run.Failure != nil {
 		return nil
 	}
-	x, state := w.run.Machine, w.Now()
+	x, state := w.run.Machine, w.State()
 	var all []Step
 	for _, rule := range x.Model.Rules {
 		for _, args := range x.Instances(rule, state) {
@@ -116,7 +117,7 @@ func (w *Walk) Take(step Step) error {
 	if w.run.Failure != nil {
 		return fmt.Errorf("the run has failed: %s", w.run.Failure.Detail)
 	}
-	next, err := w.run.fire(w.run.Machine.Model.Rules, step, w.Now())
+	next, err := w.run.fire(w.run.Machine.Model.Rules, step, w.State())
 	if err != nil {
 		return err
 	}
@@ -146,7 +147,7 @@ func (w *Walk) Name(step Step) string {
 }
 
 func (w *Walk) names(rule *syntax.Rule, args []int64) []string {
-	x, state := w.run.Machine, w.Now()
+	x, state := w.run.Machine, w.State()
 	values, ok := x.Resolve(rule, args, state)
 	if !ok {
 		return []string{fmt.Sprint(args)}
@@ -171,7 +172,7 @@ func (w *Walk) names(rule *syntax.Rule, args []int64) []string {
 // Outlook tells a step that could be taken now as if it had been.
 func (w *Walk) Outlook(step Step) (RunStep, error) {
 	run := &Run{Machine: w.run.Machine}
-	next, err := run.fire(run.Machine.Model.Rules, step, w.Now())
+	next, err := run.fire(run.Machine.Model.Rules, step, w.State())
 	if err != nil {
 		return RunStep{}, err
 	}
@@ -191,7 +192,7 @@ type Obstacle struct {
 // Obstacles says of every instance of a rule that is not enabled now why that
 // is so.
 func (w *Walk) Obstacles(rule *syntax.Rule) []Obstacle {
-	x, state := w.run.Machine, w.Now()
+	x, state := w.run.Machine, w.State()
 	var all []Obstacle
 	for _, args := range x.Instances(rule, state) {
 		o := Obstacle{Step: Step{rule.Index, args}}
@@ -227,7 +228,7 @@ func (w *Walk) Find(title string, values []string) []Step {
 		if !strings.EqualFold(rule.Title, title) {
 			continue
 		}
-		for _, args := range x.Instances(rule, w.Now()) {
+		for _, args := range x.Instances(rule, w.State()) {
 			names := w.names(rule, args)
 			if len(values) <= len(names) && slices.EqualFunc(values, names[:len(values)], strings.EqualFold) {
 				all = append(all, Step{rule.Index, args})

@@ -8,7 +8,7 @@
 //	m.Starts(&out)             // out.States holds the start states
 //	m.Expand(s, &out)          // ... and the successors of s
 //
-// A stall is a pause, a delay or a partition, which a search for lost data may forget.
+// A stall only holds a client up, as a pause does. README.md says when a search may forget one.
 //
 // It agrees with the interpreter of package model/interpreter on everything that
 // both report: states, enabled instances, failures and where they are. It does

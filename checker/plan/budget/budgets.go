@@ -1,4 +1,4 @@
-// Package budget has the budget of every search that may give up, so that a result comes quickly.
+// Package budget has the budget of every search of a plan that may give up, so that a result comes quickly.
 // Until it finds a violation, the main search of a check has none, and ends only at the user's limits.
 //
 // Budgets count states, zones or transitions instead of seconds, so neither the machine, the number of

@@ -13,4 +13,6 @@
 //   - [Rival.SlowRun] hurries all of them. It can show that a late takeover is the lock's fault.
 //
 // If neither succeeds, the takeover is undecided, and a gap says what to change in the model.
+//
+// A gap is a reason why complete searches do not answer the request.
 package takeover

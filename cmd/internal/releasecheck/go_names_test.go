@@ -31,7 +31,8 @@ func (c *comparison) comparePromisedNames(t *testing.T) {
 
 	upgrading := referencePage(t, "upgrading.md")
 	for _, name := range was.brokenIn(surfaceOf(t, root, promised)) {
-		if _, short, _ := strings.Cut(name, " "); !strings.Contains(upgrading, short+"`") {
+		_, short, _ := strings.Cut(name, " ")
+		if !strings.Contains(upgrading, "`"+short+"`") {
 			t.Errorf("%s is gone or has changed, and the upgrade page does not name it. It was %s", name, was[name])
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/model/interpreter"
-	"lockcheck/model/interpreter/oracle"
+	"lockcheck/model/interpreter/explore"
 )
 
 // Observer evaluates observe functions on single states.
@@ -18,7 +18,7 @@ func NewObserver(p *plan.Plan, funcs ...string) *Observer {
 
 // Explore returns the graph of all states, or nil if there are more than limit.
 func Explore(p *plan.Plan, limit int) *report.StateGraph {
-	g, ok := oracle.Explore(p.SearchedModel(), oracle.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
+	g, ok := explore.Model(p.SearchedModel(), explore.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, limit)
 	if !ok {
 		return nil
 	}

@@ -14,7 +14,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/model"
-	"lockcheck/model/interpreter/oracle"
+	reference "lockcheck/model/interpreter/explore"
 )
 
 // The classes are those of the reference interpreter, and they add up to the
@@ -40,7 +40,7 @@ func checkFolds(t *testing.T, p *plan.Plan) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	g, ok := oracle.Explore(p.Model, oracle.Options{Symmetry: p.Symmetry, Ranks: true}, 1000)
+	g, ok := reference.Model(p.Model, reference.Options{Symmetry: p.Symmetry, Ranks: true}, 1000)
 	if !ok {
 		t.Fatal("too many states")
 	}

@@ -2,7 +2,8 @@
 // with the reference interpreter, all states in a Go map, and every step kept.
 //
 // [Check] searches without durations, and [Ticks] in discrete time. [Shortest] lists all shortest
-// counterexamples, and [Explore] the whole graph. A claim is a property that a search decides, and
-// a sighting is one violation of it. An orbit is the states that differ only in the names of
-// scalarset values. With symmetry on, all states are visited all the same, and orbits counted.
+// counterexamples. With symmetry on, all states are visited all the same, and orbits counted.
+//
+// A claim is a property that a search decides, and a sighting is one violation of it. The ledger holds
+// the claims, covers and counts. An arrow is a step to a state. Package explore defines an orbit.
 package oracle

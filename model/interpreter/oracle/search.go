@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/explore"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -52,7 +53,7 @@ type arrow struct {
 func Check(m *syntax.Model, opt Options) *Outcome {
 	s := &search{Machine: interpreter.NewMachine(m, opt.Ranks), opt: opt, found: map[string]int{}, orbits: map[string]bool{}}
 	s.open()
-	s.orbit = s.orbitKey()
+	s.orbit = explore.OrbitKey(s.Machine, opt.Symmetry)
 	s.start()
 	level := 0
 	for ; level < len(s.levels) && !s.settled(); level++ {

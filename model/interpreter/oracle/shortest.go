@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/model/interpreter"
+	"lockcheck/model/interpreter/explore"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -14,7 +15,7 @@ import (
 func Shortest(m *syntax.Model, opt Options, name string, limit int) ([]*Trace, bool) {
 	s := &search{Machine: interpreter.NewMachine(m, opt.Ranks), opt: opt, found: map[string]int{}, orbits: map[string]bool{}}
 	s.open()
-	s.orbit = s.orbitKey()
+	s.orbit = explore.OrbitKey(s.Machine, opt.Symmetry)
 	s.start()
 	for level := 0; level < len(s.levels); level++ {
 		for _, i := range s.levels[level] {

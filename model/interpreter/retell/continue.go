@@ -83,7 +83,7 @@ func ContinueHang(run *interpreter.Run, hang Hang) *interpreter.Run {
 			if !x.Model.Rules[step.Rule].Reliable() || w.Take(step) != nil || w.Failed() != nil {
 				continue
 			}
-			if key := reducedKey(x, w.Now()); !seen[key] {
+			if key := reducedKey(x, w.State()); !seen[key] {
 				seen[key] = true
 				open = append(open, w)
 			}
@@ -97,8 +97,8 @@ func ContinueHang(run *interpreter.Run, hang Hang) *interpreter.Run {
 func extend(x *interpreter.Machine, w *interpreter.Walk, wanted func(interpreter.Step) bool) *interpreter.Run {
 	before := w.Len()
 	seen := map[string]bool{}
-	for len(seen) < maxContinuedSteps && !seen[reducedKey(x, w.Now())] {
-		seen[reducedKey(x, w.Now())] = true
+	for len(seen) < maxContinuedSteps && !seen[reducedKey(x, w.State())] {
+		seen[reducedKey(x, w.State())] = true
 		steps := w.Enabled()
 		i := slices.IndexFunc(steps, wanted)
 		if i < 0 {

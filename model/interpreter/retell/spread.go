@@ -68,7 +68,7 @@ func WithDueSteps(run *interpreter.Run, delay func(*syntax.Rule) murphi.Delay) *
 	w := run.WalkFrom(end - 1)
 	clocks := interpreter.NewClockSet(run.Machine)
 	for {
-		now := clocks.Moment(w.Now())
+		now := clocks.Moment(w.State())
 		due := slices.IndexFunc(now.Tries, func(t interpreter.TimedTry) bool {
 			latest := delay(run.Machine.Model.Rules[t.Rule]).Latest
 			return latest != nil && latest.Sign() == 0 && !t.Dropped() && slices.Contains(now.Running, t.Clock)

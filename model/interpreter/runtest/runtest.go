@@ -57,6 +57,7 @@ func Told(t *testing.T, m *syntax.Model, trace *oracle.Trace, ranks bool) string
 	return strings.Join(steps, " ")
 }
 
+// Replay takes steps from the first start state, with ranks.
 func Replay(t *testing.T, m *syntax.Model, steps ...interpreter.Step) *interpreter.Run {
 	t.Helper()
 	run, err := interpreter.Replay(m, interpreter.Step{}, steps, true)
@@ -107,6 +108,7 @@ type Bounds map[string][2]int64
 // Inf is the latest bound of a rule that is never due.
 const Inf = -1
 
+// Delay returns the bounds of a rule.
 func (b Bounds) Delay(r *syntax.Rule) murphi.Delay {
 	d := murphi.Delay{Earliest: new(big.Rat)}
 	if at, ok := b[r.Name]; ok {

@@ -1,7 +1,7 @@
 // Package exposure finds what each fault does to a lock, as it is and with its fix. All commands
 // take that from its table, so they agree. Budgets count states, so the outcome is reproducible.
 //
-// An exposure is one fault with the worst harm that it does, such as lost data.
+// An exposure is that table: the worst harm of each fault, such as lost data.
 package exposure
 
 import (

@@ -1,4 +1,4 @@
-package stuck
+package timedstuck
 
 import (
 	"slices"

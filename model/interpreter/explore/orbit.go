@@ -1,18 +1,18 @@
-package oracle
+package explore
 
 import (
 	"lockcheck/model/interpreter"
 	"lockcheck/model/murphi/syntax"
 )
 
-// orbitKey returns a function that gives the same text for two states if one
+// OrbitKey returns a function that gives the same text for two states if one
 // becomes the other by renaming scalarset values: the least key of all
 // renamings. Without symmetry it is the key of the state itself. Types whose
 // values the model tells apart, in liveness properties too, are not renamed.
-func (s *search) orbitKey() func([]interpreter.Cell) string {
+func OrbitKey(x *interpreter.Machine, symmetry bool) func([]interpreter.Cell) string {
 	renamings := []interpreter.Renaming{{}}
-	if s.opt.Symmetry {
-		for _, t := range s.Model.Scalarsets {
+	if symmetry {
+		for _, t := range x.Model.Scalarsets {
 			if !t.Asymmetric {
 				renamings = product(renamings, t)
 			}
@@ -21,7 +21,7 @@ func (s *search) orbitKey() func([]interpreter.Cell) string {
 	return func(cells []interpreter.Cell) string {
 		least := interpreter.Key(cells)
 		for _, p := range renamings[1:] {
-			least = min(least, interpreter.Key(s.Renamed(cells, p)))
+			least = min(least, interpreter.Key(x.Renamed(cells, p)))
 		}
 		return least
 	}

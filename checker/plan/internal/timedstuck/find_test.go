@@ -1,10 +1,10 @@
-package stuck_test
+package timedstuck_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/plan/internal/stuck"
+	"lockcheck/checker/plan/internal/timedstuck"
 	"lockcheck/model/interpreter/runtest"
 )
 
@@ -31,7 +31,7 @@ liveness "finishes" phase = done;
 		{1, 3, ""},
 	} {
 		delays := runtest.Bounds{"Expire": {5 * ms, runtest.Inf}, "Finish": {0, c.work * ms}, "Resume": {0, c.pause * ms}}
-		search := stuck.Recovery{Timed: m, Property: "finishes", Delay: delays.Delay, MaxStates: 100, MaxTimedStates: 1000}
+		search := timedstuck.Recovery{Timed: m, Property: "finishes", Delay: delays.Delay, MaxStates: 100, MaxTimedStates: 1000}
 
 		var rules []string
 		if run := search.RunToStuck(false); run != nil {
