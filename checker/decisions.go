@@ -45,3 +45,6 @@ func (r *Result) TooLarge() bool { return r.Limit != nil && r.Limit.Kind == Limi
 func (r *Result) CutShort() bool {
 	return r.Limit != nil && slices.Contains([]string{LimitTime, LimitMemory, LimitDisk, LimitInterrupt}, r.Limit.Kind)
 }
+
+// OutOfMemory reports whether the search ended for lack of memory.
+func (r *Result) OutOfMemory() bool { return r.Limit != nil && r.Limit.Kind == LimitMemory }

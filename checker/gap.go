@@ -12,6 +12,8 @@ type Gap struct {
 	Bound string `json:",omitempty"`
 	// Caveat is the ID of a caveat that states the same, or is empty.
 	Caveat string `json:",omitempty"`
+	// KeepsData says that the data is safe in spite of it, so a gate on data alone still passes.
+	KeepsData bool `json:",omitempty"`
 }
 
 // String returns the gap as one line.
@@ -22,28 +24,24 @@ type GapKind string
 
 // The kinds, as JSON spells them.
 const (
-	GapVacuous  GapKind = "vacuous"  // the check could not have failed
-	GapUntested GapKind = "untested" // a fault that the user named was not tried
-	GapWeakened GapKind = "weakened" // or was weakened by a parameter that the user did not give
-	GapUnused   GapKind = "unused"   // no check uses a flag that the user typed
-	GapJobTime  GapKind = "job-time" // a longer job breaks the lock, and the user gave no time
-	GapConfig   GapKind = "config"   // the user's files may stand for another lock than the one that was checked
-	GapModel    GapKind = "model"    // a flaw in the user's model may hide a violation
+	GapVacuous     GapKind = "vacuous"     // the check could not have failed
+	GapUntested    GapKind = "untested"    // a fault that the user named was not tried
+	GapWeakened    GapKind = "weakened"    // or was weakened by a parameter that the user did not give
+	GapUnused      GapKind = "unused"      // no check uses a flag that the user typed
+	GapJobTime     GapKind = "job-time"    // a longer job breaks the lock, and the user gave no time
+	GapConfig      GapKind = "config"      // the user's files may stand for another lock than the one that was checked
+	GapModel       GapKind = "model"       // a flaw in the user's model may hide a violation
+	GapStuck       GapKind = "stuck"       // the lock gets stuck without its durations, and it is undecided whether they prevent that
+	GapRequirement GapKind = "requirement" // a lock of a table cannot have the outage or takeover that the others have
 )
 
 // HasGap reports whether the verdict is INCOMPLETE only because of its Gaps.
 func (r *Result) HasGap() bool { return r.Verdict == Incomplete && len(r.Gaps) > 0 }
 
-// WithoutGaps returns what the searches alone have shown: a SAFE in place of a result that [Result.HasGap].
-func (r *Result) WithoutGaps() *Result {
-	if len(r.Gaps) == 0 {
-		return r
-	}
-	searched := *r
-	searched.Gaps = nil
+// SearchedVerdict returns what the searches alone have shown, which is SAFE for a result that [Result.HasGap].
+func (r *Result) SearchedVerdict() Verdict {
 	if r.HasGap() {
-		searched.Verdict = Safe
-		searched.Limit = nil
+		return Safe
 	}
-	return &searched
+	return r.Verdict
 }

@@ -28,4 +28,6 @@ type Shortfall struct {
 	Clear []string `json:",omitempty"`
 	// EachAlone says that Clear has each of the check's faults.
 	EachAlone bool `json:",omitempty"`
+	// Error is the run-time error of the model that has ended some of its runs, or is empty.
+	Error string `json:",omitempty"`
 }

@@ -7,7 +7,6 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
@@ -34,7 +33,7 @@ rule "Expire" --! delay [TTL, inf)
 invariant !lost;`, verify.Timed(), func(r *request.Request) { r.Quick = true })
 	var margins [2]report.Margin
 	for i := range margins {
-		r := plantest.Must(verdict.Check(t.Context(), p))
+		r := plantest.Must(plantest.Check(t.Context(), p))
 		if err := advice.AddMargin(t.Context(), p, r); err != nil {
 			t.Fatal(err)
 		}

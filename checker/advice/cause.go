@@ -58,7 +58,7 @@ func addFaultless(ctx context.Context, check *plan.Plan, r *report.Report) error
 // not allow the run of another violation.
 func isRuledOutInTime(check *plan.Plan, r *report.Report, other *checker.PropertyResult) bool {
 	isBehindTimedCheck := r.Result.Varied != nil && r.Result.Varied.Stuck
-	return isBehindTimedCheck && !check.IsStuckInTime(other.Trace, other.Name)
+	return isBehindTimedCheck && check.StuckInTime(other.Trace, other.Name) != plan.Found
 }
 
 // runViolating returns the report of a changed check that shows a violation of the property, or nil.
@@ -71,10 +71,12 @@ func runViolating(ctx context.Context, check *plan.Plan, change plan.Change, pro
 			return nil, nil
 		}
 		changed.Typed.MaxDepth, changed.Typed.MaxStates = nil, 0 // its command must reach the longer run
-		run, err := verdict.CheckWith(ctx, changed, plan.Settings{Limits: request.Limits{MaxStates: budget.FaultlessRun.States, Headline: true, Workers: check.Request.Workers}}, verdict.WorstHarm)
+		limits := request.Limits{MaxStates: budget.FaultlessRun.States, Headline: true, Workers: check.Request.Workers}
+		trial, err := verdict.Try(ctx, changed, limits, verdict.WorstHarm)
 		if err != nil {
 			return nil, checker.Bug(err)
 		}
+		run := trial.Describe(ctx)
 		if shown := run.Violation(); shown != nil && shown.Name == property {
 			return run, nil
 		}

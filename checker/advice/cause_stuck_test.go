@@ -4,13 +4,12 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 )
 
 func TestStuckLockKeepsTheFaultThatItsDurationsNeed(t *testing.T) {
 	p := plantest.Plan(plantest.MissedExpiry("true"), "guard=fencing clients=2 pause=18s")
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.AddCause(t.Context(), p, r); err != nil {
 		t.Fatal(err)
 	}

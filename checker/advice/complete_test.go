@@ -19,7 +19,7 @@ func completed(t *testing.T, name string, req request.Request, d advice.Details)
 	states := map[string]int64{}
 	req.Quick, req.ShortAdvice, req.Progress = true, true, func(p request.Progress) { states[p.Task] = max(states[p.Task], p.States) }
 	p := plantest.Must(verdict.Plan(plantest.Must(plan.Library(name)), req))
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.Complete(t.Context(), p, r, d); err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestInvalidRepairKeepsVerdict(t *testing.T) {
 const N: 1; --! param n 0..1 "n"
 type t: 1..N;
 ` + plantest.Counter + "invariant x < 2;")
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.AddRepairs(t.Context(), p, r); err != nil || len(r.Notes) != 1 || !strings.HasPrefix(r.Notes[0], "cannot try --n 0: ") {
 		t.Errorf("notes %q, error %v", r.Notes, err)
 	}

@@ -3,9 +3,9 @@ package advice
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
-	"lockcheck/checker"
 	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/repair"
@@ -35,10 +35,7 @@ func Explain(ctx context.Context, p *plan.Plan) (*report.Explanation, error) {
 	ctx, cancel := plan.WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 
-	asked := p
-	asConfigured := *p
-	asConfigured.Request.Trusts = request.TrustRequest
-	p, r, err := checkToExplain(ctx, &asConfigured)
+	p, r, err := checkToExplain(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -65,18 +62,7 @@ func Explain(ctx context.Context, p *plan.Plan) (*report.Explanation, error) {
 	if err := addTableCaveats(ctx, p, table, r); err != nil {
 		return nil, err
 	}
-	r.Result = report.WithGaps(r.Result, gapsOfExplanation(ctx, asked, r.Result)...)
 	return explanation, nil
-}
-
-// gapsOfExplanation returns the gaps that void an explanation. The others concern only the request's own
-// check, beside which it tries every fault.
-func gapsOfExplanation(ctx context.Context, p *plan.Plan, res *checker.Result) []checker.Gap {
-	if res.Verdict != checker.Safe || p.Request.Trusts == request.TrustRequest {
-		return nil
-	}
-	found, _ := verdict.Gaps(ctx, p, res) // a limit has ended the explanation's other searches too
-	return slices.DeleteFunc(slices.Concat(p.Request.Gaps, found), report.IsAboutScope)
 }
 
 // kindsToExplain returns the kinds of fault that the request lists. Without --faults it returns
@@ -155,18 +141,25 @@ func addConditionsOfColumn(ctx context.Context, p *plan.Plan, r *report.Report, 
 	}
 }
 
-// checkToExplain decides every property. If the durations overturn the result, it is they that need
-// explaining, so it returns the timed plan and its report.
-func checkToExplain(ctx context.Context, p *plan.Plan) (*plan.Plan, *report.Report, error) {
-	l := p.Request.Limits
-	l.First, l.Quick, l.Selected = false, false, false
-	l.RunDir, l.Resume = "", false
-	r, err := verdict.DecideAndDescribe(ctx, p, plan.Settings{Limits: l}, verdict.WorstHarm)
+// checkToExplain decides every property. It returns the verdict, and the check that has its violation:
+// if the durations or a third client break the lock, it is they that need explaining.
+func checkToExplain(ctx context.Context, asked *plan.Plan) (*plan.Plan, *report.Report, error) {
+	p := new(*asked)
+	p.Request.First, p.Request.Quick, p.Request.Selected = false, false, false
+	p.Request.RunDir, p.Request.Resume = "", false
+	p.Request.Shortcuts = false
+	if p.Request.Faults == "" { // the explanation then tries every fault, which may use any flag
+		p.Request.SharedFlags = slices.Sorted(maps.Keys(p.Request.Params))
+	}
+
+	final, err := verdict.Check(ctx, p, verdict.Question{WithoutJobTime: true})
 	if err != nil {
 		return nil, nil, err
 	}
-	if timed := verdict.PlanOf(p, r); timed != p {
-		return checkToExplain(ctx, timed)
+	r := final.Report()
+	shown := verdict.PlanOf(p, r)
+	if isOverturnedByDurations := shown != p && r.Result.Varied == nil; isOverturnedByDurations {
+		return checkToExplain(ctx, shown) // its search has stopped at the first violation
 	}
-	return p, r, nil
+	return shown, r, nil
 }

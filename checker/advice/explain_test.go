@@ -34,3 +34,10 @@ invariant "side-effect" x < 1; --! when C
 		t.Errorf("check: %+v, %v", r.Remedies, err)
 	}
 }
+
+func TestExplanationIsOfTheCheckWithTheViolation(t *testing.T) {
+	e := plantest.Must(advice.Explain(t.Context(), plantest.Plan(plantest.Library("zkqueue-no-recheck"), "faults=crash")))
+	if got := plantest.Outcome(e.Report.Result); got != "unsafe with --clients 3" || e.Repairs == nil || e.Report.Clients != 3 {
+		t.Errorf("got %s with the repairs %+v", got, e.Repairs)
+	}
+}

@@ -49,7 +49,7 @@ func tolerancesOf(t *testing.T, command string) *report.Tolerances {
 
 func isSafe(t *testing.T, command string) bool {
 	t.Helper()
-	r, err := verdict.Check(t.Context(), parseCommand(t, command))
+	r, err := plantest.Check(t.Context(), parseCommand(t, command))
 	if err != nil || r.Result.Verdict == checker.Incomplete {
 		t.Fatalf("check %s: %v %+v", command, err, r)
 	}
@@ -384,11 +384,11 @@ func TestPrintedCommandsKeepOptions(t *testing.T) {
 		"patroni --use_proxies true --watchdog.mode required --safety_margin -1 --outage 6s",
 	} {
 		p := parseCommand(t, command)
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Check(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}
-		again, err := verdict.Check(t.Context(), parseCommand(t, r.Command))
+		again, err := plantest.Check(t.Context(), parseCommand(t, r.Command))
 		if err != nil {
 			t.Fatal(err)
 		}

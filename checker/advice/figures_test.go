@@ -6,7 +6,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
@@ -36,7 +35,7 @@ func TestBisectedMapEqualsFullMap(t *testing.T) {
 	for y, row := range m.Cells {
 		for x, got := range row {
 			cell := plantest.Must(p.Retime(map[string]string{"ttl": m.X.Values[x], "max-pause": m.Y.Values[y]}))
-			if want := plantest.Must(verdict.Check(t.Context(), cell)).Result.Verdict.String(); got.Answer != want {
+			if want := plantest.Must(plantest.Check(t.Context(), cell)).Result.Verdict.String(); got.Answer != want {
 				t.Errorf("cell %d,%d is %s, want %s", x, y, got.Answer, want)
 			}
 		}

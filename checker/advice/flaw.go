@@ -153,10 +153,11 @@ func (b adviceBuilder) addFlawWith(ctx context.Context, base *plan.Plan, fix *re
 		return nil
 	}
 	limits := request.Limits{MaxStates: budget.SecondFinding.For(p.Request.Timed), Quick: true, Headline: true, Workers: p.Request.Workers}
-	run, err := verdict.CheckWith(ctx, repaired, plan.Settings{Limits: limits}, verdict.WorstHarm)
+	trial, err := verdict.Try(ctx, repaired, limits, verdict.WorstHarm)
 	if err != nil {
 		return checker.Bug(err)
 	}
+	run := trial.Describe(ctx)
 	if run.Result.Verdict == checker.Incomplete {
 		markUndecided(r.Exposure, fix)
 	}

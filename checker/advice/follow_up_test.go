@@ -6,7 +6,6 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 )
 
@@ -14,7 +13,7 @@ func briefAdvice(t *testing.T, lock, flags string) *report.Exposure {
 	t.Helper()
 	p := plantest.Plan(plantest.Library(lock), flags)
 	p.Request.ShortAdvice = true
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, Brief: true}); err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,7 @@ func CompleteGoModel(ctx context.Context, p plan.GoPlan, sys *gosystem.System, r
 	switch {
 	case c.IsCell():
 		return nil
-	case r.Result.WithoutGaps().Verdict == checker.Safe:
+	case r.Result.SearchedVerdict() == checker.Safe:
 		if err := c.addExposure(ctx, r); err != nil || !sys.OffersCrossResource() {
 			return err
 		}

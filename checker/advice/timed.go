@@ -99,17 +99,21 @@ func (b adviceBuilder) breaksInTimeWithoutFaults(ctx context.Context) bool {
 	return answer.Violates(shown.Name)
 }
 
-// checkAsAdvice is [verdict.Check] for a timed result that only accompanies the verdict. It searches
+// checkAsAdvice returns a timed result that only accompanies the verdict. It searches
 // no further than the output needs and the budget of ctx allows.
 func (b adviceBuilder) checkAsAdvice(ctx context.Context) (*report.Report, error) {
 	p := b.plan
-	s := plan.Settings{Limits: p.Request.Limits}
+	s := p.Request.Limits
 	s.First = s.First || b.details.Brief
 	if b.details.Repairs && !b.decidesEverything() {
 		// A zone can cost much more than usual, so what earlier stages left is not added.
 		s.MaxStates = min(budget.Allowance(ctx, budget.Of(s.MaxStates)).Zones, budget.Scaled(budget.LimitWork).Zones)
 	}
-	return verdict.CheckWith(ctx, p, s, verdict.WorstHarm)
+	trial, err := verdict.Try(ctx, p, s, verdict.WorstHarm)
+	if err != nil {
+		return nil, err
+	}
+	return trial.Describe(ctx), nil
 }
 
 // addTimedDetails adds the selected details to a report of [adviceBuilder.checkAsAdvice].

@@ -121,8 +121,9 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 	}
 	ctx, cancel := beforeDeadline(t)
 	defer cancel()
-	r, err := verdict.Check(ctx, plan)
+	final, err := verdict.Check(ctx, plan, verdict.Question{})
 	must(err)
+	r := final.Report()
 	if r.Result.Verdict != want {
 		if err := advice.AddRepairs(ctx, plan, r); err != nil {
 			t.Log("cannot check repairs:", err)

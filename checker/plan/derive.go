@@ -81,7 +81,6 @@ func (p *Plan) changedRequest(change Change) (request.Request, error) {
 	req := p.Request
 	req.MustHold = nil  // no gate relies on a derived check
 	req.AnyClients = "" // and it has one size
-	req.Trusts = request.TrustRequest
 	req.Gaps = nil
 
 	// Other values for the product's options must still meet --outage and --max-failover. Every

@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
@@ -27,10 +26,10 @@ func TestSwitchFaultsEqualsPlan(t *testing.T) {
 		for _, option := range effort.FewerRows(t, []verify.Option{func(*request.Request) {}}, []verify.Option{func(*request.Request) {}, verify.Timed()}) {
 			small := func(r *request.Request) { r.MaxStates = 1000 }
 			p := plantest.PlanWith(name, verify.Faults("none"), option, small)
-			plantest.Must(verdict.Check(t.Context(), p))
+			plantest.Must(plantest.Check(t.Context(), p))
 			for _, list := range lists {
 				p = plantest.Must(p.SwitchFaults(list))
-				if got, want := plantest.Must(verdict.Check(t.Context(), p)), plantest.CheckWith(t, name, verify.Faults(list), option, small); !reflect.DeepEqual(got, want) {
+				if got, want := plantest.Must(plantest.Check(t.Context(), p)), plantest.CheckWith(t, name, verify.Faults(list), option, small); !reflect.DeepEqual(got, want) {
 					t.Errorf("%s --faults %s:\n got %+v\nwant %+v", name, list, got, want)
 				}
 			}
@@ -59,10 +58,10 @@ func TestRetimeAppliesTheRulesAgain(t *testing.T) {
 
 func TestRetimeEqualsPlan(t *testing.T) {
 	base := plantest.PlanWith("ttl-watchdog", verify.Timed(), verify.Faults("pause=1"), verify.Param("renew", "1s"))
-	plantest.Must(verdict.Check(t.Context(), base))
+	plantest.Must(plantest.Check(t.Context(), base))
 	for _, durations := range []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil} {
 		base = plantest.Must(base.Retime(durations))
-		got := plantest.Must(verdict.Check(t.Context(), base))
+		got := plantest.Must(plantest.Check(t.Context(), base))
 		want := plantest.CheckWith(t, "ttl-watchdog", verify.Timed(), verify.Faults("pause=1"), func(r *request.Request) { r.Params = durations })
 		got.Timers, want.Timers, got.Pace, want.Pace = nil, nil, nil, nil // functions are never equal
 		if !reflect.DeepEqual(got, want) {

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/engine"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
@@ -80,7 +79,7 @@ func TestUnusedFlagsChangeNothing(t *testing.T) {
 	for _, name := range effort.FewerRows(t, []string{"ttl", "etcd"}, []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"}) {
 		base := []verify.Option{verify.Faults("pause=1"), verify.MaxStates(1500)}
 		p := plantest.PlanWith(name, base...)
-		want, unused := plantest.Must(verdict.Check(t.Context(), p)).Result, p.UnusedFlags()
+		want, unused := plantest.Must(plantest.Check(t.Context(), p)).Result, p.UnusedFlags()
 		for _, info := range murphi.Params(p.Model) {
 			for _, value := range info.Values {
 				if !slices.Contains(unused, info.Flag) || value == p.Settings.Params[info.Flag] {
@@ -90,7 +89,7 @@ func TestUnusedFlagsChangeNothing(t *testing.T) {
 				if err != nil && name == "redlock" && info.Flag == "token" { // it refuses a token that nothing checks
 					continue
 				}
-				got := plantest.Must(verdict.Check(t.Context(), plantest.Must(q, err))).Result
+				got := plantest.Must(plantest.Check(t.Context(), plantest.Must(q, err))).Result
 				if confirmed++; got.Verdict != want.Verdict || got.States != want.States || !reflect.DeepEqual(got.Rules, want.Rules) {
 					t.Errorf("%s: --%s %s changes the search", name, info.Flag, value)
 				}

@@ -39,12 +39,12 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 				continue
 			}
 			p = plantest.Must(p.SwitchFaults(tt.faults))
-			got := plantest.Must(verdict.Check(t.Context(), p))
+			got := plantest.Must(plantest.Check(t.Context(), p))
 			own := plantest.PlanWith("ttl", verify.Faults(tt.faults), cell)
 			if err := own.Compile(); err != nil {
 				t.Fatal(err)
 			}
-			if want := plantest.Must(verdict.Check(t.Context(), own)); !reflect.DeepEqual(got, want) {
+			if want := plantest.Must(plantest.Check(t.Context(), own)); !reflect.DeepEqual(got, want) {
 				t.Errorf("--token %s --faults %s: the reports differ, with %d and %d states", token, tt.faults, got.Result.States, want.Result.States)
 			}
 			if shared := p.System == nil; shared != tt.shared && token == "counter" {
@@ -100,10 +100,10 @@ func TestSearchUntilViolationsStopsAfterTheLastOfThem(t *testing.T) {
 func TestSharedProgramHasTheSameReductions(t *testing.T) {
 	target, planner := plantest.Must(plan.Library("ttl-fencing")), &plan.Planner{Capacity: 4}
 	first := plantest.Must(planner.Plan(target, verify.NewRequest(verify.Faults("crash"), func(r *request.Request) { r.Headline = true })))
-	plantest.Must(verdict.Check(t.Context(), first))
+	plantest.Must(plantest.Check(t.Context(), first))
 	planner.Release(first)
 	req := verify.NewRequest(verify.Faults("none"), func(r *request.Request) { r.Headline, r.NoRanks = true, true })
-	got, want := plantest.Must(verdict.Check(t.Context(), plantest.Must(planner.Plan(target, req)))), plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(target, req))))
+	got, want := plantest.Must(plantest.Check(t.Context(), plantest.Must(planner.Plan(target, req)))), plantest.Must(plantest.Check(t.Context(), plantest.Must(verdict.Plan(target, req))))
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v with %d states, want %v with %d", got.Result.Verdict, got.Result.States, want.Result.Verdict, want.Result.States)
 	}
@@ -111,7 +111,7 @@ func TestSharedProgramHasTheSameReductions(t *testing.T) {
 
 func TestMarginReusesTheGraphOfTheVerdict(t *testing.T) {
 	p := plantest.PlanWith("ttl", verify.Faults("pause=1"), verify.Timed(), verify.Param("work", "0s"))
-	got := plantest.Must(verdict.Check(t.Context(), p))
+	got := plantest.Must(plantest.Check(t.Context(), p))
 	want := new(*got)
 	if !p.KeepsGraph() {
 		t.Fatal("the check keeps no graph")
@@ -122,7 +122,7 @@ func TestMarginReusesTheGraphOfTheVerdict(t *testing.T) {
 	if err := advice.AddMargin(t.Context(), p, want); err != nil || got.Margin.LastSafe == "" || !reflect.DeepEqual(got.Margin, want.Margin) {
 		t.Errorf("got %+v, and with a new graph %+v, %v", got.Margin, want.Margin, err)
 	}
-	plantest.Must(verdict.Check(t.Context(), p))
+	plantest.Must(plantest.Check(t.Context(), p))
 	if (&plan.Planner{Capacity: 1}).Release(p); p.KeepsGraph() {
 		t.Error("a released plan keeps its graph")
 	}
@@ -137,7 +137,7 @@ rule begin y := (y + 1) % 448; end;
 invariant "inside" x + y <= 894;`
 	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * plan.SharedStates: checker.Safe, 1000: checker.Incomplete} {
 		p := plantest.PlanWith(grid, func(r *request.Request) { r.Headline, r.MaxStates = true, limit })
-		res := plantest.Must(verdict.Check(t.Context(), p)).Result
+		res := plantest.Must(plantest.Check(t.Context(), p)).Result
 		if shared := p.System == nil; res.Verdict != want || shared != (limit == 1000) || !shared && res.States != side*side {
 			t.Errorf("with the limit %d: %v after %d states, shared is %t", limit, res.Verdict, res.States, shared)
 		}

@@ -56,14 +56,14 @@ func TestKeyHoldsTheProductsLimits(t *testing.T) {
 }
 
 // Each pair configures the same model, but only one of the two may have a gap or a hidden violation.
-func TestKeyHoldsWhatAVerdictTakesOnTrust(t *testing.T) {
-	key := func(trusts request.Trust, keepsData bool) string {
-		return verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), func(r *request.Request) { r.Trusts, r.MustKeepData = trusts, keepsData }))
+func TestKeyHoldsWhatAVerdictAsks(t *testing.T) {
+	key := func(keepsData bool) string {
+		return verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), func(r *request.Request) { r.MustKeepData = keepsData }))
 	}
-	if key(request.TrustDefaults, true) == key(request.TrustDefaults, false) {
+	if key(true) == key(false) {
 		t.Error("a gate on data has the key of a plain check")
 	}
-	if verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), verify.Param("clients", 2))) == key(0, false) {
+	if verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), verify.Param("clients", 2))) == key(false) {
 		t.Error("stated clients have the key of the default ones")
 	}
 }

@@ -138,7 +138,6 @@ func (p *Plan) variantParams() map[string]string {
 func (p *Plan) Current() request.Request {
 	req := p.Typed
 	req.Limits, req.Progress = p.Request.Limits, p.Request.Progress
-	req.Trusts = p.Request.Trusts
 	return req
 }
 

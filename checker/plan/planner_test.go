@@ -23,8 +23,8 @@ func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
 		req.Headline = true
 
 		cell := plantest.Must(planner.Plan(target, req))
-		got := plantest.Must(verdict.Check(t.Context(), cell))
-		want := plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(plantest.Must(plan.Library("ttl")), req))))
+		got := plantest.Must(plantest.Check(t.Context(), cell))
+		want := plantest.Must(plantest.Check(t.Context(), plantest.Must(verdict.Plan(plantest.Must(plan.Library("ttl")), req))))
 		if !reflect.DeepEqual(got.Result, want.Result) || got.Violation().CausedBy != "--release blind" {
 			t.Errorf("--faults %s: the cell shows %+v, and a check of its own %+v", faults, got.Violation(), want.Violation())
 		}

@@ -76,7 +76,7 @@ rule "Clean"  --! delay [CLEANUP, CLEANUP]
 func BenchmarkPolling(b *testing.B) {
 	type params = map[string]string
 	check := func(ctx context.Context, p *plan.Plan) error {
-		r, err := verdict.Check(ctx, p)
+		r, err := plantest.Check(ctx, p)
 		if err != nil {
 			return err
 		}

@@ -257,14 +257,14 @@ func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.name + "/" + c.property }, "zkqueue-in-store/no-stale-write") {
 		t.Run(c.name+"/"+c.property, func(t *testing.T) {
 			p := proofPlan(t, c.name, request.Request{Faults: "reap", Properties: []string{c.property}})
-			if r, err := verdict.Check(t.Context(), p); err != nil || r.Result.Verdict != checker.Safe || r.Result.Proof.Model == "" {
+			if r, err := plantest.Check(t.Context(), p); err != nil || r.Result.Verdict != checker.Safe || r.Result.Proof.Model == "" {
 				t.Fatalf("the correct lock is not proved (error %v)", err)
 			}
 			p = patchedPlan(t, p, c.file, c.correct, c.bug)
 			if limit := requireNoProof(t, p); !strings.Contains(limit.Value, "may violate "+c.property) {
 				t.Errorf("the abstraction ends with %+v", limit)
 			}
-			r, err := verdict.Check(t.Context(), p)
+			r, err := plantest.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -146,7 +146,7 @@ func TestRedlockProofsAgreeWithThreeClients(t *testing.T) {
 
 			req := request.Request{Faults: faults, Params: map[string]string{"nodes": "3", "clients": "3"}}
 			req.First = true
-			exact := plantest.Must(verdict.Search(t.Context(), plantest.Must(verdict.Plan(p.Target, req)))).Result
+			exact := plantest.Must(plantest.Verdict(t.Context(), plantest.Must(verdict.Plan(p.Target, req)))).Result
 			if (proved.Verdict == checker.Safe) != (exact.Verdict == checker.Safe) {
 				t.Errorf("the abstraction is %v at %+v, but three clients are %v", proved.Verdict, proved.Limit, exact.Verdict)
 			}

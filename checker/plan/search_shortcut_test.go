@@ -46,7 +46,7 @@ func reportFor(t *testing.T, target *plan.Target, req request.Request) *report.R
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +145,7 @@ func TestShortcutMissesNoBrokenTokens(t *testing.T) {
 		"unread":                  reset,
 		"only compared with zero": reset + `rule "Use" seen != 0 ==> begin step := 0; end;`,
 	} {
-		_, err := verdict.Check(t.Context(), plantest.Must(verdict.Plan(withTokens(rules), req)))
+		_, err := plantest.Check(t.Context(), plantest.Must(verdict.Plan(withTokens(rules), req)))
 		if !errors.As(err, new(*plan.BrokenTokensError)) {
 			t.Errorf("%s: got %v, want broken tokens", name, err)
 		}
@@ -172,8 +172,7 @@ func TestExactSearchGoesOnAfterACutShortcut(t *testing.T) {
 			return ended
 		})
 		req := lateRequest()
-		req.Trusts = request.TrustRequest // or the search for mistakes in the model would count
-		r, err := verdict.Search(ctx, plantest.Must(verdict.Plan(smallLateModel(t), req)))
+		r, err := plantest.TryOnly(ctx, plantest.Must(verdict.Plan(smallLateModel(t), req)))
 		interrupt()
 		if err != nil {
 			t.Fatal(err)

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
@@ -114,7 +115,7 @@ func TestLesserHarmLeavesOnlyLostDataDecided(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Check(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -17,16 +17,16 @@ func (p *Plan) IsPossibleInTime(t *checker.Trace) bool {
 	return err == nil && retell.SpreadTimes(run, p.Settings.Delay) != nil
 }
 
-// IsStuckInTime reports whether an untimed run that violates a liveness property is possible, and ends
-// stuck, with the rules and the delays of a timed check. It reports false if a short search cannot tell.
-func (p *Plan) IsStuckInTime(t *checker.Trace, property string) bool {
+// StuckInTime says whether an untimed run that violates a liveness property is possible, and ends stuck, with the
+// rules and the delays of a timed check. The outcome is [Found], [Clear], or [TooLarge] if a short search cannot tell.
+func (p *Plan) StuckInTime(t *checker.Trace, property string) Outcome {
 	if !p.LacksTimedRules() {
-		return p.IsPossibleInTime(t)
+		return outcomeOf(p.IsPossibleInTime(t), true)
 	}
 	run, replayErr := engine.Replay(t, p.Model, p.Ranks)
 	timed, err := p.With(Change{TimedRules: true, Advisory: true})
 	if replayErr != nil || err != nil {
-		return false
+		return Clear
 	}
 
 	// The timed rules can start a timer earlier, and have further deadlines. So they judge any run that they have.
@@ -34,23 +34,42 @@ func (p *Plan) IsStuckInTime(t *checker.Trace, property string) bool {
 	if _, err := engine.Replay(t, timed.Model, timed.Ranks); err == nil {
 		judged = timed
 	}
-	return judged.IsPossibleInTime(t) && timed.recovery(property, budget.Recovery).StaysStuck(run)
+	if !judged.IsPossibleInTime(t) {
+		return Clear
+	}
+	return outcomeOf(timed.recovery(property, budget.Recovery).StaysStuck(run))
+}
+
+func outcomeOf(isFound, isDecided bool) Outcome {
+	switch {
+	case isFound:
+		return Found
+	case isDecided:
+		return Clear
+	}
+	return TooLarge
 }
 
 // StuckRunInTime returns a violation of a liveness property with another run, which keeps all of the
-// plan's delays. It reports false if a short search finds none.
-func (p *Plan) StuckRunInTime(violation checker.PropertyResult) (_ checker.PropertyResult, isFound bool) {
-	run := p.recovery(violation.Name, budget.StuckRun).RunToStuck(p.Ranks)
-	if run == nil {
-		return violation, false
-	}
+// plan's delays. Unless the outcome of that short search is [Found], it returns the violation as it is.
+func (p *Plan) StuckRunInTime(violation checker.PropertyResult) (checker.PropertyResult, Outcome) {
+	isPossible := func(run *timedstuck.Path) bool {
+		other := violation
+		other.Trace = &checker.Trace{StartInstance: uint32(run.Start)}
+		for _, step := range run.Steps {
+			other.Trace.Instances = append(other.Trace.Instances, model.Instance(step))
+		}
+		other.Depth = len(run.Steps)
 
-	trace := &checker.Trace{StartInstance: uint32(run.Start)}
-	for _, step := range run.Steps {
-		trace.Instances = append(trace.Instances, model.Instance(step))
+		replayed, isRun := p.Replay(other)
+		if !isRun || !p.IsPossibleInTime(replayed.Trace) {
+			return false
+		}
+		violation = replayed
+		return true
 	}
-	violation.Trace, violation.Depth = trace, len(run.Steps)
-	return p.Replay(violation)
+	run, isDecided := p.recovery(violation.Name, budget.StuckRun).RunToStuck(p.Ranks, isPossible)
+	return violation, outcomeOf(run != nil, isDecided)
 }
 
 func (p *Plan) recovery(property string, size budget.Size) timedstuck.Recovery {

@@ -22,6 +22,8 @@ rule "Poll" phase = expired & POLLS ==> begin phase := released; end;
 liveness "recoverable" phase = released;
 `
 
+var foundIf = map[bool]plan.Outcome{true: plan.Found, false: plan.Clear}
+
 func TestStuckRunIsHeldToTheTimedRules(t *testing.T) {
 	const deadline = "--! delay [1s, 1s]\nrule \"Abort\" TIMED & phase = held ==> begin phase := released; end;\n"
 	for _, c := range []struct {
@@ -38,8 +40,8 @@ func TestStuckRunIsHeldToTheTimedRules(t *testing.T) {
 	} {
 		p := plantest.Plan(plantest.Text(sleeper, c.edit...), c.words)
 		trace := plantest.Must(p.Run(t.Context(), plan.Settings{})).Properties[0].Trace
-		if got := p.IsStuckInTime(trace, plantest.Stuck); got != c.want {
-			t.Errorf("%s: got %t", c.name, got)
+		if got := p.StuckInTime(trace, plantest.Stuck); got != foundIf[c.want] {
+			t.Errorf("%s: got %v", c.name, got)
 		}
 	}
 }
@@ -48,8 +50,8 @@ func TestAnotherStuckRunKeepsTheDurations(t *testing.T) {
 	for words, want := range map[string]bool{"work=1m": true, "work=1s": false} {
 		p := plantest.Plan(plantest.Text(sleeper, "POLLS", "false"), words)
 		violation := plantest.Must(p.Run(t.Context(), plan.Settings{})).Properties[0]
-		if other, got := p.StuckRunInTime(violation); got != want || got && other.Depth != 1 {
-			t.Errorf("%s: got %t after %d steps", words, got, other.Depth)
+		if other, got := p.StuckRunInTime(violation); got != foundIf[want] || want && other.Depth != 1 {
+			t.Errorf("%s: got %v after %d steps", words, got, other.Depth)
 		}
 	}
 }

@@ -86,7 +86,7 @@ func TestCopiedSpec(t *testing.T) {
 	if err := errors.Join(target.Err(), os.Remove(file)); err != nil {
 		t.Fatal(err)
 	}
-	got, want := plantest.Must(verdict.Check(t.Context(), plantest.Must(verdict.Plan(target, request.Request{})))), plantest.CheckWith(t, "ttl")
+	got, want := plantest.Must(plantest.Check(t.Context(), plantest.Must(verdict.Plan(target, request.Request{})))), plantest.CheckWith(t, "ttl")
 	if !reflect.DeepEqual(got.Result, want.Result) || got.Model.SHA256 != want.Model.SHA256 {
 		t.Errorf("the copy gives %+v, the library %+v", got.Result, want.Result)
 	}

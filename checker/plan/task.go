@@ -11,7 +11,7 @@ import (
 	"lockcheck/checker/visited/disk"
 )
 
-// RunTask is a worker's side of [verdict.CheckOn]. It runs one task on one core,
+// RunTask is a worker's side of [verdict.Check]. It runs one task on one core,
 // and spills to temporary files beyond the request's memory limit.
 func (p *Plan) RunTask(ctx context.Context, b visited.Bucket, t bfs.Task) error {
 	if err := p.Compile(); err != nil {

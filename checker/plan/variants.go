@@ -51,7 +51,6 @@ func (p *Plan) TimedPlan(req request.Request) (*Plan, error) {
 	req.AllShortest = false
 	req.Next = 0
 	req.Prove = false
-	req.Trusts = request.TrustRequest // it only supports the result of p
 	req.Properties = slices.DeleteFunc(slices.Clone(req.Properties), func(name string) bool {
 		return slices.ContainsFunc(p.Model.Properties, func(r *syntax.Rule) bool {
 			return r.Prop == syntax.Liveness && r.Title == subject.Respell(name, p.Properties)

@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/murphi"
 )
@@ -107,7 +106,7 @@ func TestStoredResultIsRestoredOnThePlanThatFoundIt(t *testing.T) {
 		libraryPlan("ttl", "faults=none ttl=1s travel=1s"): "2 true",
 		libraryPlan("zkqueue-no-recheck", "faults=crash"):  "3 false",
 	} {
-		res := plantest.Must(verdict.Search(t.Context(), p)).Result
+		res := plantest.Must(plantest.Verdict(t.Context(), p)).Result
 		searcher := p.Searcher(res)
 		plantest.Equal(t, p.Command(), fmt.Sprint(searcher.Clients(), searcher.Request.Timed), want)
 		if restored, err := p.Restore(res); err != nil || restored.Verdict != checker.Unsafe {
@@ -117,7 +116,7 @@ func TestStoredResultIsRestoredOnThePlanThatFoundIt(t *testing.T) {
 }
 
 func TestRunReplaysOnlyWithItsPropertyAndDurations(t *testing.T) {
-	violation := *plantest.Must(verdict.Search(t.Context(), leasePlan("pause=5s"))).Violation()
+	violation := *plantest.Must(plantest.Verdict(t.Context(), leasePlan("pause=5s"))).Violation()
 	for words, want := range map[string]bool{"pause=5s": true, "pause=1s": false, "timed faults=none": false} {
 		if _, got := leasePlan(words).Replay(violation); got != want {
 			t.Errorf("%s: got %t", words, got)

@@ -82,6 +82,7 @@ type Wanted struct {
 	NoDataLoss bool // [Compared.Judge] then fills in Properties
 	Baseline   bool // the result is stored in a baseline, or compared with one
 	// ByDefault says that NoDataLoss is set only because the check has neither an expectation nor a baseline.
+	// Its lock must then not get stuck either.
 	ByDefault bool
 	// AnyResult says that the check only reports, unless it has a baseline.
 	AnyResult bool
@@ -90,7 +91,7 @@ type Wanted struct {
 }
 
 // WantedBy returns what an expectation asks of a check. expect is a verdict, [NoDataLoss], [AnyResult] or
-// empty. A check of which nothing is asked, not even by a baseline, must lose no data.
+// empty. A check of which nothing is asked, not even by a baseline, must lose no data, and must not get stuck.
 func WantedBy(expect string, properties []WantedProperty, baseline bool) Wanted {
 	w := Wanted{Properties: properties, Baseline: baseline}
 	switch expect {

@@ -26,8 +26,6 @@ type Evidence struct {
 	Hidden *checker.Result
 	// Stopped is the limit that has ended a search which any pass needs, or nil.
 	Stopped *checker.Limit
-	// Gaps say why the searches do not answer the request, even if they find nothing.
-	Gaps []checker.Gap
 }
 
 // Need says how far a verdict depends on a search.
@@ -68,7 +66,6 @@ const (
 // A property holds only if each needed search has shown that, so a missing outcome leaves it
 // undecided. If a further search has a more severe violation than the request's own, Decide
 // starts from that search's result, and source is its index in e.Further. Otherwise source is -1.
-// Any gap then turns a SAFE into INCOMPLETE.
 func Decide(e Evidence) (res *checker.Result, source int) {
 	if e.Own == nil {
 		return &checker.Result{Verdict: checker.Incomplete}, -1
@@ -77,23 +74,18 @@ func Decide(e Evidence) (res *checker.Result, source int) {
 		return e.worstOfModels()
 	}
 
-	gaps := slices.Concat(e.Own.Gaps, e.Gaps)
-	e.Own = withReplayed(e.Own.WithoutGaps(), e.Replayed)
+	e.Own = withReplayed(e.Own, e.Replayed)
 	res, source = e.decideSearches()
-
 	switch {
 	case e.Hidden != nil:
 		res = withViolation(res, e.Hidden)
-		if words.LosesData(e.Hidden.Properties[0].Name) { // no gate accepts that, so none needs the gaps
-			return res, source
-		}
 	case e.Stopped != nil:
-		return endedAt(res, e.Stopped), source
+		res = endedAt(res, e.Stopped)
 	}
-	return WithGaps(res, gaps...), source
+	return res, source
 }
 
-// decideSearches is [Decide] without the gaps.
+// decideSearches is [Decide] for the searches of the request's own model and settings.
 func (e Evidence) decideSearches() (res *checker.Result, source int) {
 	source = e.worstFinding()
 	if e.overturns(source) {
@@ -131,7 +123,7 @@ func (e Evidence) asAsked(source int) *checker.Result {
 // resultOf returns the result of a finding. If a later search was interrupted, so is that result,
 // or a cache or a baseline would take it for all that can be known.
 func (e Evidence) resultOf(source int) *checker.Result {
-	res := new(*e.Further[source].Result.WithoutGaps())
+	res := new(*e.Further[source].Result)
 	if e.Further[source].Runs == FewerRuns {
 		e.dropUnproved(res, e.Further[source].OfDurations)
 	}

@@ -39,7 +39,7 @@ func withViolation(own, varied *checker.Result) *checker.Result {
 		res.Limit = nil
 	}
 
-	isLesser := !words.LosesData(violation.Name) && res.PlainTypes == nil
+	isLesser := !words.LosesData(violation.Name) && !WritesWithoutLock(violation) && res.PlainTypes == nil
 	res.Properties = nil
 	for _, q := range own.Properties {
 		switch {
@@ -59,7 +59,7 @@ func withViolation(own, varied *checker.Result) *checker.Result {
 
 // endedAt returns a result that promises nothing, because a search that it needs has ended at a limit.
 func endedAt(res *checker.Result, limit *checker.Limit) *checker.Result {
-	open := new(*res.WithoutGaps())
+	open := new(*res)
 	open.Limit = &checker.Limit{Kind: limit.Kind, Value: limit.Value, Depth: -1}
 	if open.Verdict == checker.Safe {
 		open.Verdict = checker.Incomplete

@@ -78,7 +78,11 @@ func (c *Compared) openGaps() []checker.Gap {
 	if c.Wanted.Baseline && !c.Wanted.expectsSomething() {
 		gaps = slices.DeleteFunc(gaps, IsAboutScope)
 	}
-	return c.InOwnWords(gaps)
+	isAccepted := func(gap checker.Gap) bool {
+		rejectsStuckLock := c.Wanted.ByDefault && gap.Kind == checker.GapStuck
+		return gap.KeepsData && c.Wanted.NoDataLoss && !c.IsJudgedByVerdict() && !rejectsStuckLock
+	}
+	return c.InOwnWords(slices.DeleteFunc(gaps, isAccepted))
 }
 
 // InOwnWords rewrites gaps for the check of a suite, which has keys in place of flags.
@@ -92,7 +96,7 @@ func (c *Compared) InOwnWords(gaps []checker.Gap) []checker.Gap {
 }
 
 // searchedVerdict returns the verdict of the check's searches, which is SAFE in spite of any gaps.
-func (c *Compared) searchedVerdict() checker.Verdict { return c.Report.Result.WithoutGaps().Verdict }
+func (c *Compared) searchedVerdict() checker.Verdict { return c.Report.Result.SearchedVerdict() }
 
 // Gaps returns those because of which the cell is INCOMPLETE, or nil.
 func (c *MatrixCell) Gaps() []checker.Gap {
@@ -117,6 +121,8 @@ func VariationNote(v *checker.Variation) string {
 // ShortfallText says how far a search behind a default got, as in "3 clients with each fault alone".
 func ShortfallText(s checker.Shortfall) string {
 	switch {
+	case s.Error != "":
+		return s.With + " only up to a run-time error (" + s.Error + ")"
 	case s.EachAlone:
 		return s.With + " with each fault alone"
 	case len(s.Clear) == 0:

@@ -15,11 +15,11 @@ func TestGapTurnsOnlySafeIntoIncomplete(t *testing.T) {
 		gaps    int
 	}{"++": {checker.Incomplete, 2}, "+-": {checker.Unsafe, 2}, "??": {checker.Incomplete, 0}} {
 		own := outcome(decisions)
-		res, _ := report.Decide(report.Evidence{Own: own, Gaps: gaps})
+		res := report.WithGaps(own, gaps...)
 		if res.Verdict != want.verdict || len(res.Gaps) != want.gaps || own.Gaps != nil {
 			t.Errorf("%s: got %+v from %+v", decisions, res, own)
 		}
-		if searched := res.WithoutGaps(); searched.Verdict != own.Verdict || searched.Limit != own.Limit {
+		if searched := res.SearchedVerdict(); searched != own.Verdict {
 			t.Errorf("%s: without its gaps it is %+v", decisions, searched)
 		}
 	}

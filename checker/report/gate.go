@@ -48,6 +48,13 @@ func (r *Report) LosesData() bool {
 	return Evidence{Model: r.Model, Own: r.Result}.DataDecision() == checker.Violated
 }
 
+// MeansStuck reports whether a violation of a property leaves the lock stuck for good. Nothing says that a
+// goal of the user's own is less important than recoverable.
+func (r *Report) MeansStuck(p checker.PropertyResult) bool {
+	_, isLesserHarm := words.PropertyOf(r.Model.File, p.Name)
+	return p.Name == words.Recoverable || p.Kind == "deadlock" || p.Kind == "liveness" && !isLesserHarm
+}
+
 // guardsData implements [Report.GuardsData].
 func (m Model) guardsData(p checker.PropertyResult) bool {
 	if words.LosesData(p.Name) {

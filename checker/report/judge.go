@@ -55,7 +55,7 @@ func (c *Compared) wantedProperties() []WantedProperty {
 	var all, violated []WantedProperty
 	for _, p := range c.Report.Result.Properties {
 		required := slices.ContainsFunc(c.Report.Requirements, func(q Requirement) bool { return q.Property == p.Name })
-		if !required && !c.Report.GuardsData(p) && !c.IsJudgedByVerdict() {
+		if !required && !c.Report.GuardsData(p) && !c.needsRecovery(p) && !c.IsJudgedByVerdict() {
 			continue
 		}
 		want := WantedProperty{Name: p.Name, Decision: checker.Holds.String(), At: c.At}
@@ -68,6 +68,13 @@ func (c *Compared) wantedProperties() []WantedProperty {
 		return violated
 	}
 	return all
+}
+
+// needsRecovery reports whether a check without an expectation must keep a property about a stuck lock. A table
+// decides that for its cells last, and only if they pass otherwise.
+func (c *Compared) needsRecovery(p checker.PropertyResult) bool {
+	isLeftToTable := c.Cell != (CellID{}) && p.Decision != checker.Violated
+	return c.Wanted.ByDefault && c.Report.MeansStuck(p) && !isLeftToTable
 }
 
 // IsJudgedByVerdict reports whether a check without an expectation must be SAFE. That is so if it has

@@ -82,9 +82,6 @@ type MatrixRow struct {
 	Lease, JobTime string
 	// IgnoresJobTime says that the job may take any time, although the user gave one.
 	IgnoresJobTime bool
-	// NeedsShortJob says that the protocol is SAFE where another is UNSAFE, but with a default job of
-	// 0s, and not with a long one. It is only for people.
-	NeedsShortJob bool
 
 	// Worst is the most severe property that is checked. If empty, all count alike.
 	// Every property that stands for lost data counts as it does.

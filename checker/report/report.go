@@ -57,8 +57,6 @@ type Report struct {
 	IdleSteps []string
 	// DurationsUndecided says that the check with the durations ended early. It is derived from Result.
 	DurationsUndecided bool
-	// HasUntriedDefaults says that the request has trusted a default which may hide a violation.
-	HasUntriedDefaults bool
 	// IgnoredTimers says that the check leaves out the timers of a user's model.
 	IgnoredTimers bool
 	// HarmlessJump is the size of a clock jump that is too small to end a lease in any run, or empty.

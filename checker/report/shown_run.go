@@ -40,7 +40,7 @@ func (r *Report) withRun(run shownRun) *Report {
 		Origin: r.Origin, Run: r.Run, Walks: r.Walks, Requirements: r.Requirements,
 		DecideWith: r.DecideWith, Alternatives: r.Alternatives, DurationsUndecided: r.DurationsUndecided,
 		Assumptions: r.Assumptions, CaveatList: r.CaveatList, Caveats: r.Caveats, OtherConditions: r.OtherConditions, Omissions: r.Omissions,
-		Vacuous: r.Vacuous, Qualifier: r.Qualifier, HarmlessJump: r.HarmlessJump, HasUntriedDefaults: r.HasUntriedDefaults,
+		Vacuous: r.Vacuous, Qualifier: r.Qualifier, HarmlessJump: r.HarmlessJump,
 		IdleFaults: r.IdleFaults, IdleSteps: r.IdleSteps, ReachedHazards: r.ReachedHazards,
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -96,10 +97,8 @@ func TestOnlyAnUngatedCellMayGiveUpOnThreeClients(t *testing.T) {
 		{"a large cell", tooLargeForCell, request.Limits{InTable: true}, "safe 2"},
 		{"a large cell of a gate", tooLargeForCell, request.Limits{InTable: true, GatesLiveness: true}, "safe 3"},
 	} {
-		res := resultOf(t, c.model, verify.Param("clients", "any"), func(r *request.Request) {
-			r.Limits = c.limits
-			r.Trusts = request.TrustRequest // the model's invariant cannot fail
-		})
+		p := plantest.PlanWith(c.model, verify.Param("clients", "any"), func(r *request.Request) { r.Limits = c.limits })
+		res := plantest.Must(plantest.Try(t.Context(), p)).Result // the model's invariant cannot fail, which is a gap
 		if got := fmt.Sprint(res.Verdict, " ", res.Proof.LivenessClients); got != c.want || res.Proof.Views == 0 {
 			t.Errorf("%s: got %s after a proof of %d states, want %s", c.name, got, res.Proof.Views, c.want)
 		}

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
@@ -99,7 +100,7 @@ func reportFor(t *testing.T, name string, req request.Request) *report.Report {
 	if err != nil {
 		return nil
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatalf("%s: %v", req.Command(name), err)
 	}

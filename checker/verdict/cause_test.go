@@ -13,7 +13,7 @@ import (
 func TestViolationThatAFlagCausesIsShown(t *testing.T) {
 	for want, properties := range map[string][]string{"[dry --leak true]": nil, "[no-flood ]": {"no-flood", "dry"}} {
 		p := plantest.Must(verdict.Plan(plantest.Model("dam"), request.Request{Faults: "crash=1", Params: map[string]string{"leak": "true"}, Properties: properties}))
-		q := plantest.Must(verdict.Check(t.Context(), p)).Violation()
+		q := plantest.Must(plantest.Check(t.Context(), p)).Violation()
 		plantest.Equal(t, fmt.Sprint(properties), []string{q.Name, q.CausedBy}, want)
 	}
 }
@@ -40,9 +40,9 @@ invariant "both" !(Y & Z) | n < 1;
 		"x=true property=all":  "[late --x true]",
 		"x=true property=late": "[late ]",
 	} {
-		q := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Text(text), words))).Violation()
+		q := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Text(text), words))).Violation()
 		plantest.Equal(t, words, []string{q.Name, q.CausedBy}, want)
 	}
-	q := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Text(text, "n < 3", "true"), "x=true"))).Violation()
+	q := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Text(text, "n < 3", "true"), "x=true"))).Violation()
 	plantest.Equal(t, "the only violation", []string{q.Name, q.CausedBy}, "[late ]")
 }

@@ -34,6 +34,17 @@ type Cell struct {
 	CoversAnyLease bool   // Result holds whenever a lease ends, so the settings that only change that do not matter
 	Unwatched      string // a note on the properties that a new baseline must leave out
 
+	FailsStep bool // the model has a run-time error, even if only behind the violation that Result shows
+
+	// [ConfirmPass] sets these, and may set FailsStep.
+	ErrorUndecided bool   // the search for such an error has run out
+	AlsoStuck      string // the property by which the lock gets stuck, beside the violation that Result shows
+	StuckCommand   string // the arguments of the check that shows that
+
+	mayFailStep bool
+	mayGetStuck bool
+	goals       []string // the properties about a stuck lock that an untimed cell has not violated
+
 	properties []decidedProperty // only for EveryProperty, the most severe first
 	others     *report.Compared  // the result of the search for all of them, if it has run early
 }
@@ -70,6 +81,7 @@ type FollowUp struct {
 func Pursue(cells []*Cell, run func([]FollowUp) error) error {
 	for _, c := range cells {
 		c.recordProperties()
+		c.recordOpenQuestions()
 		c.inheritHarm()
 	}
 
@@ -94,9 +106,11 @@ func Pursue(cells []*Cell, run func([]FollowUp) error) error {
 	return nil
 }
 
-// IsSettled reports whether [Pursue] would leave the cell as it is.
+// IsSettled reports whether [Pursue] and [ConfirmPass] would leave the cell as it is.
 func (c *Cell) IsSettled() bool {
-	return c.Extent != EveryProperty && c.Unmodelled == "" && c.undecidedHarms() == nil
+	open := *c
+	open.recordOpenQuestions()
+	return c.Extent != EveryProperty && c.Unmodelled == "" && c.undecidedHarms() == nil && !open.mayFailStep && !open.mayGetStuck
 }
 
 func (c *Cell) followUp(req request.Request, record func(*report.Compared)) []FollowUp {

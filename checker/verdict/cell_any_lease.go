@@ -18,7 +18,7 @@ func (c *Cell) searchAnyLease() []FollowUp {
 	}
 
 	req := c.withUnlimitedPauses()
-	if c.Result.Report.Result.WithoutGaps().Verdict != checker.Safe {
+	if c.Result.Report.Result.SearchedVerdict() != checker.Safe {
 		// Such a cell claims only that some harms do not occur, as in "granted twice, data safe".
 		req.Properties = c.harms(checker.Holds)
 		if req.Properties == nil {
@@ -61,7 +61,6 @@ func (c *Cell) withUnlimitedPauses() request.Request {
 	req.Timed = false
 	req.Untimed = true
 	request.DropSizedFaults(&req)
-	req.Trusts = request.TrustRequest
 	req.First = true // any violation leaves the settings uncovered
 	return req
 }

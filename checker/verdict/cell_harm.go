@@ -183,6 +183,13 @@ func (c *Cell) addEvidence(related *report.Compared, runs report.Runs) {
 		return
 	}
 
+	if runs == report.SameRuns { // its searches behind the defaults are those of the properties that it has decided
+		isAboutJob := func(gap checker.Gap) bool { return gap.Kind == checker.GapJobTime }
+		if i := slices.IndexFunc(related.Report.Result.Gaps, isAboutJob); i >= 0 {
+			decided = report.WithGaps(decided, related.Report.Result.Gaps[i])
+		}
+	}
+	decided.Shortfalls = slices.Concat(decided.Shortfalls, related.Report.Result.Shortfalls)
 	c.Result.Report = new(*own) // a copy, because other cells may share the original
 	c.Result.Report.Result = decided
 	c.Result.Restore = nil

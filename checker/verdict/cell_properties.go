@@ -26,7 +26,8 @@ type decidedProperty struct {
 
 // recordProperties keeps what the cell's own search has decided, before other evidence replaces its report.
 func (c *Cell) recordProperties() {
-	if c.Extent != EveryProperty || c.Result.Report == nil {
+	// The other properties of a violation behind a default were decided without it.
+	if c.Extent != EveryProperty || c.Result.Report == nil || c.Result.Report.Result.Varied != nil {
 		return
 	}
 	for _, found := range c.Result.Report.Result.Properties {
@@ -34,15 +35,12 @@ func (c *Cell) recordProperties() {
 	}
 }
 
-// ForgetProperties drops the decisions beside the cell's violation, once it shows the result of another request.
-func (c *Cell) ForgetProperties() { c.properties = nil }
-
 // Upheld returns the properties that are known to hold, if the cell's Extent is [EveryProperty].
 func (c *Cell) Upheld() []string { return c.propertiesThatAre(checker.Holds) }
 
 // HasRunTimeError reports whether a step fails, even if only after the violation that the cell shows.
 func (c *Cell) HasRunTimeError() bool {
-	return slices.Contains(c.propertiesThatAre(checker.Violated), report.RunTimeError)
+	return c.FailsStep || slices.Contains(c.propertiesThatAre(checker.Violated), report.RunTimeError)
 }
 
 // UnstoredViolations returns the violated properties of which the baseline says nothing.

@@ -40,7 +40,7 @@ func TestARunReplaysOnlyWithDurationsThatAllowIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := verdict.Check(t.Context(), plan)
+		r, err := plantest.Check(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -51,7 +51,7 @@ func TestInterruptInAnySearchOfAVerdictIsIncomplete(t *testing.T) {
 				t.Fatal(err)
 			}
 			ctx := interruptAt(t, skip)
-			r, err := verdict.Search(ctx, p)
+			r, err := plantest.Verdict(ctx, p)
 			if err != nil {
 				t.Fatal(err)
 			}

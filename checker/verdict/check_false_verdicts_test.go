@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 )
 
 // Without a pause, the untimed model assumes that the work fits into the lease. A proof of that says
@@ -38,7 +39,7 @@ func searchPlainCounter(t *testing.T, issue string, options ...verify.Option) (c
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Search(t.Context(), p)
+	r, err := plantest.Verdict(t.Context(), p)
 	if err != nil {
 		return checker.Incomplete, err
 	}

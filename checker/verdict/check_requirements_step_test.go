@@ -11,7 +11,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -19,7 +18,7 @@ import (
 // takeoverOf returns the result of a check with --max-failover, and its report.
 func takeoverOf(t *testing.T, lock, flags string) (report.Requirement, *report.Report) {
 	t.Helper()
-	r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Library(lock), flags)))
+	r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Library(lock), flags)))
 	return r.Requirements[len(r.Requirements)-1], r
 }
 

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -83,7 +84,7 @@ func TestSafeNamesTheOutagesThatRemain(t *testing.T) {
 	}
 	hasRisks := func(r row) bool { return r.want != "" }
 	for _, c := range effort.SampleRows(t, 3, rows, hasRisks) {
-		r, err := verdict.Check(t.Context(), planFor(t, c.name, append(c.options, verify.Outage(4*time.Second))...))
+		r, err := plantest.Check(t.Context(), planFor(t, c.name, append(c.options, verify.Outage(4*time.Second))...))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -75,7 +76,7 @@ func TestSafeIsCrossChecked(t *testing.T) {
 				}
 				return true
 			})
-			_, err = verdict.Check(t.Context(), p)
+			_, err = plantest.Check(t.Context(), p)
 			if caught := errors.As(err, new(*checker.InternalError)); caught != (part != "clock" || mode == "timed") {
 				t.Errorf("%s with a wrong %s: error %v", mode, part, err)
 			}

@@ -11,7 +11,7 @@ import (
 	"lockcheck/checker/request"
 )
 
-// Advice takes a request's defaults on trust, whereas a check does not. So a command that advice
+// Advice leaves a request's defaults as they are, whereas a check does not. So a command that advice
 // prints as SAFE has to state what it assumed.
 
 // Assumptions returns, by flag, the defaults that a request must state if a SAFE of its searches is to

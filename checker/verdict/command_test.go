@@ -30,7 +30,7 @@ func TestRequestWithItsAssumptionsHasNoGap(t *testing.T) {
 		req = verdict.WithAssumptions(p, req)
 
 		stated := slices.Sorted(maps.Keys(req.Params))
-		res := plantest.Must(verdict.Search(t.Context(), plantest.Must(verdict.Plan(p.Target, req)))).Result
+		res := plantest.Must(plantest.Verdict(t.Context(), plantest.Must(verdict.Plan(p.Target, req)))).Result
 		if !slices.Equal(stated, c.stated) || res.Verdict != checker.Safe {
 			t.Errorf("%s %s: with %v it is %s", c.lock, c.flags, req.Params, plantest.Outcome(res))
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
@@ -70,7 +69,7 @@ func TestPassAnswersTheQuestion(t *testing.T) {
 		{"redis", "--faults crash", "safe."},
 	}
 	for _, c := range rows {
-		res := plantest.Must(verdict.Search(t.Context(), plantest.PlanWith(c.lock, plantest.Flags(c.flags)))).Result
+		res := plantest.Must(plantest.Verdict(t.Context(), plantest.PlanWith(c.lock, plantest.Flags(c.flags)))).Result
 		if got := plantest.Outcome(res); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s %s: got %q, want %q", c.lock, c.flags, got, c.want)
 		}
@@ -103,7 +102,7 @@ func TestDefaultsOfAUsersModel(t *testing.T) {
 		{plantest.Heartbeat(plantest.ExpirySetLater()...), "pause=5s faults=crash", "unsafe with --timing any"},
 	} {
 		p := plantest.Plan(c.lock, fenced+c.words)
-		if got := plantest.Outcome(plantest.Must(verdict.Search(t.Context(), p)).Result); got != c.want {
+		if got := plantest.Outcome(plantest.Must(plantest.Verdict(t.Context(), p)).Result); got != c.want {
 			t.Errorf("row %d, %s: got %q, want %q", i, c.words, got, c.want)
 		}
 	}
@@ -172,50 +171,16 @@ func TestFiguresIgnoreDefaultsButNotVacuity(t *testing.T) {
 			}
 		}
 	}
-
-	trusting := func(r *request.Request) { r.Trusts = request.TrustRequest }
-	if res := plantest.CheckWith(t, "redis", verify.Pause(25*time.Second), trusting).Result; res.Verdict != checker.Safe {
-		t.Errorf("the check for a picture is %s", res.Verdict)
-	}
 }
 
 // The cache keeps only the rule numbers of a trace, so its plan must be found again.
 func TestHiddenViolationIsRestored(t *testing.T) {
 	for lock, flags := range map[string]string{"zkqueue-no-recheck": "--faults crash", "liquibase": "--faults crash --pause 5s"} {
-		found := plantest.CheckWith(t, lock, plantest.Flags(flags))
-		p := plantest.PlanWith(lock, plantest.Flags(flags))
-		again := verdict.ReportOf(p, plantest.Must(p.Restore(found.Result)))
+		final := plantest.Must(verdict.Check(t.Context(), plantest.PlanWith(lock, plantest.Flags(flags)), verdict.Question{}))
+		found := final.Report()
+		again := plantest.Must(final.Record(nil).Restore(plantest.PlanWith(lock, plantest.Flags(flags)))).Report()
 		if again.Command != found.Command || again.Violation().Name != found.Violation().Name || again.Notes[0] != report.VariationNote(found.Result.Varied) {
 			t.Errorf("%s: restored as %q with the notes %q", found.Command, again.Command, again.Notes)
 		}
-	}
-}
-
-func TestTrustSkipsOnlyItsOwnDefault(t *testing.T) {
-	for trusts, want := range map[request.Trust]struct {
-		verdict   checker.Verdict
-		isUntried bool
-	}{
-		0:                     {checker.Unsafe, false},
-		request.TrustJobTime:  {checker.Unsafe, false},
-		request.TrustClients:  {checker.Safe, true},
-		request.TrustDefaults: {checker.Safe, true},
-		request.TrustRequest:  {checker.Safe, false}, // nobody will finish this verdict
-	} {
-		p := plantest.PlanWith("zkqueue-no-recheck", plantest.Flags("--faults crash"), func(r *request.Request) { r.Trusts = trusts })
-		v := plantest.Must(verdict.Search(t.Context(), p)).Result.Verdict
-		if v != want.verdict || verdict.HasUntriedDefaults(p) != want.isUntried || verdict.TriesThirdClient(p) != (v == checker.Unsafe) {
-			t.Errorf("trust %b: %s, with untried defaults: %t", trusts, v, verdict.HasUntriedDefaults(p))
-		}
-	}
-}
-
-func TestTryDefaultsFindsWhatTrustHasHidden(t *testing.T) {
-	p := plantest.PlanWith("zkqueue-no-recheck", plantest.Flags("--faults crash"), func(r *request.Request) { r.Trusts = request.TrustDefaults })
-	trusting := plantest.Must(verdict.Search(t.Context(), p)).Result
-
-	p.Request.Trusts = 0
-	if res := plantest.Must(verdict.TryDefaults(t.Context(), p, trusting)); plantest.Outcome(res) != "unsafe with --clients 3" {
-		t.Errorf("got %s", plantest.Outcome(res))
 	}
 }

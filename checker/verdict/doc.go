@@ -1,12 +1,13 @@
 // Package verdict is the stage Decide: it runs every search that can change the exit status of a check.
-// [report.Decide] ranks their results. Start at [Check]. The cells of a table continue with [Pursue].
+// [report.Decide] ranks their results. Start at [Check], the one way to a [Final] verdict. Advice, which
+// needs none, has [Try].
 //
 // A harm is what a violated property means to the user, such as lost data. A doubt is a way in which the
 // user's program may differ from the settings that were read from its files.
 //
 // # The searches of a check
 //
-// [Reach] runs these in order, each only if the request and the results so far call for it:
+// [Check] runs these in order, each only if the request and the results so far call for it:
 //
 //  1. The check's own search, [plan.Plan.Run].
 //  2. After a lesser violation, lost data and failing steps behind it: ruleOutDataLoss, ruleOutFailures.
@@ -14,12 +15,14 @@
 //  4. If a search has stopped at a size, lost data under few faults: withSingleFaults.
 //  5. After a violation, the flag that causes it: [Attribute].
 //  6. With "--clients any", the proof, and a stuck lock with up to three clients: generalize.
-//  7. Whether the searches have tested the request, with an unreached hazard or clock jump: [Gaps].
+//  7. Whether the searches have tested the request, with an unreached hazard or clock jump: findGaps.
 //  8. A third client, fenced reads, a stuck lock and a long job: the table in defaults.go.
+//
+// [Try] stops after the sixth.
 //
 // With --outage or --max-failover, package availability follows, and asks package takeover about a user's
 // model. A search that ends at one of our budgets continues in package fallback. Package assumption tells
-// [Gaps] why a clock jump never occurs, and the report whether a SAFE needs the work to fit the lease.
+// findGaps why a clock jump never occurs, and the report whether a SAFE needs the work to fit the lease.
 //
 // # From evidence to a verdict
 //
@@ -39,8 +42,7 @@
 // check could not have failed, or if --fail-on rejects a caveat.
 //
 // A violation behind a default belongs to a variation of the check, which
-// Result.Varied describes, so that a cached result can be shown again. Pictures, figures and advice skip
-// the gaps and those searches with Request.Trusts.
+// Result.Varied describes, so that a cached result can be shown again.
 //
 // "--clients any" never reaches a model's parameters. The plan has the default number of clients and
 // Request.AnyClients, and any_clients.go extends its result.
@@ -49,7 +51,8 @@
 //
 // # A table's cells
 //
-// A cell's own check stops soon after any violation, because another cell may answer the rest. Once all
+// A cell is a whole [Check]. But its search stops soon after a violation, because a cell with fewer faults may
+// show a worse one. Once all
 // have run, the table states its [Demand], lends each cell the results of those with fewer faults, and
 // runs the searches that [Pursue] asks for. The [Extent] is:
 //
@@ -58,5 +61,5 @@
 //   - [EveryProperty] for a baseline of a user's Murphi model.
 //
 // At any extent, Pursue finds out whether pauses of any length make up for a flag that the model lacks.
-// The searches behind a cell's defaults come last, and only then is the cell judged.
+// If the table would then pass, [ConfirmPass] looks for a stuck lock or a run-time error behind each violation.
 package verdict

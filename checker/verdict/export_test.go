@@ -1,22 +1,24 @@
 package verdict
 
 import (
+	"context"
+
 	"lockcheck/checker"
 	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 )
 
 // The decisions that tests need beside package plantest, which imports this one.
 var (
-	WithAssumptions    = withAssumptions
-	HasUntriedDefaults = hasUntriedDefaults
-	TakeoverPlanOf     = takeoverPlanOf
-	Models             = models
-	DependsOn          = dependsOn
-	GapOf              = gapOf
-	WithChanges        = withChanges
-	GatedPart          = gatedPart
+	WithAssumptions = withAssumptions
+	TakeoverPlanOf  = takeoverPlanOf
+	Models          = models
+	DependsOn       = dependsOn
+	GapOf           = gapOf
+	WithChanges     = withChanges
+	GatedPart       = gatedPart
 )
 
 // Adopt is [configDoubts.adopt] for a request without further doubts.
@@ -37,3 +39,9 @@ var (
 )
 
 var WithSingleFaults = withSingleFaults
+
+// SearchDefaults returns a result after the searches behind the plan's defaults.
+func SearchDefaults(ctx context.Context, p *plan.Plan, res *checker.Result, q Question) (*checker.Result, error) {
+	d, err := searchDefaults(ctx, draft{plan: p, res: res}, q)
+	return report.WithGaps(d.res, d.gaps...), err
+}

@@ -9,16 +9,16 @@ import (
 	"lockcheck/checker/verdict/assumption"
 )
 
-// Gaps says why a result of a check does not test its request, apart from those that the request lists.
+// findGaps says why a result of a check does not test its request, apart from those that the request lists.
 // The limit is that which has cut a search for them short, or nil.
-func Gaps(ctx context.Context, p *plan.Plan, res *checker.Result) ([]checker.Gap, *checker.Limit) {
+func findGaps(ctx context.Context, p *plan.Plan, res *checker.Result) ([]checker.Gap, *checker.Limit) {
 	if res.Verdict != checker.Safe { // the search may have stopped before it tried everything
 		return caveat.GapsBesideViolation(ctx, &p.Config)
 	}
 	if plan.AnswersAnyClients(res) { // its exact search has the counts
 		exact := *res
 		exact.Proof = nil
-		return Gaps(ctx, p.ExactPlan(res), &exact)
+		return findGaps(ctx, p.ExactPlan(res), &exact)
 	}
 
 	config := p.Config

@@ -11,25 +11,21 @@ import (
 	"lockcheck/checker/plan/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/request"
 )
 
 // CheckGoModel is [Check] for a model in Go. sys is its system for the request.
-func CheckGoModel(ctx context.Context, c plan.GoPlan, sys *gosystem.System) (*report.Report, error) {
+func CheckGoModel(ctx context.Context, c plan.GoPlan, sys *gosystem.System) (Final, error) {
 	r, err := decideGoModel(ctx, c, sys)
 	if err != nil {
-		return nil, err
+		return Final{}, err
 	}
 	if err := addGoCaveats(c, sys, r); err != nil {
-		return nil, err
+		return Final{}, err
 	}
 	if note := sys.NoteOnGoals(r); note != "" && !c.IsCell() { // a table would repeat it for each column
 		r.Notes = append(r.Notes, note)
 	}
-	if c.Request.Trusts != request.TrustRequest {
-		r.Result = report.WithGaps(r.Result, slices.Concat(c.Request.Gaps, caveat.IdleFaultGaps(&c.Request, r.IdleFaults))...)
-	}
-	return r, nil
+	return finish(r, slices.Concat(c.Request.Gaps, caveat.IdleFaultGaps(&c.Request, r.IdleFaults))), nil
 }
 
 // decideGoModel runs the searches for the verdict and the worst harm.

@@ -27,7 +27,8 @@ func grid(side uint16, loss counters) *gomodel.Model[counters] {
 
 func checkGo(t *testing.T, m *gomodel.Model[counters], req request.Request) (*report.Report, error) {
 	p := plan.GoPlan{Model: plantest.Must(gosystem.Load(m)), Request: req}
-	return verdict.CheckGoModel(t.Context(), p, plantest.Must(p.System(req.Faults)))
+	final, err := verdict.CheckGoModel(t.Context(), p, plantest.Must(p.System(req.Faults)))
+	return final.Report(), err
 }
 
 func TestLesserHarmInAGoModelHidesNoLostData(t *testing.T) {
@@ -68,7 +69,6 @@ func TestWhatAGoModelHasNotTested(t *testing.T) {
 	}{
 		"nothing":                  {grid(3, counters{9, 9}), request.Request{}, "safe [] 0"},
 		"a named fault":            {with(idleFault), request.Request{Faults: "crash"}, "incomplete [crash] 0"},
-		"one that is trusted":      {with(idleFault), request.Request{Faults: "crash", Trusts: request.TrustRequest}, "safe [crash] 0"},
 		"beside a lesser harm":     {with(besideHarm), request.Request{}, "unsafe [crash] 0"},
 		"nothing holds":            {with(besideHarm), request.Request{Properties: []string{plantest.GrantedTwice}}, "unsafe [] 0"},
 		"a goal without fairness":  {with(goal), request.Request{}, "safe [] 1"},

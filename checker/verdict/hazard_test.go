@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 )
 
@@ -20,7 +19,7 @@ cover "late" x = 2;  --! hazard
 `
 	for crashed, want := range map[string]checker.Verdict{"2": checker.Safe, "0": checker.Incomplete} {
 		p := plantest.Plan(plantest.Text(model, "CRASHED", crashed), "faults=pause")
-		if res := plantest.Must(verdict.Check(t.Context(), p)).Result; res.Verdict != want {
+		if res := plantest.Must(plantest.Check(t.Context(), p)).Result; res.Verdict != want {
 			t.Errorf("a crash sets x to %s: got %s", crashed, plantest.Outcome(res))
 		}
 	}

@@ -58,7 +58,7 @@ func TestThirdClientIsSearchedForLostDataFirst(t *testing.T) {
 
 // Asking for more clients must not hide what the default number shows.
 func TestSearchThatRunsOutFallsBackOnFewerClients(t *testing.T) {
-	const tries, tooLarge = "tries=workload ", "??- states"
+	const tries, tooLarge = "tries=workload property=no-stale-write ", "??- states"
 	const whole = "own, reads@100000, reads/none@100000"
 	// A script calls any other number of clients "third client", also a smaller one.
 	const smaller = ", reads/third client/data@100000"
@@ -67,7 +67,7 @@ func TestSearchThatRunsOutFallsBackOnFewerClients(t *testing.T) {
 		return script{"own": "HHH", "reads": reads, "reads/none": "H--", "reads/third client/data": fewer, "4": "HHH"}
 	}
 	plantest.CheckRules(t, []plantest.Rule{
-		{"two lose an update", tries + "clients=3", with(tooLarge, "V--"), whole + smaller + smaller, "UNSAFE ???V"},
+		{"two lose an update", tries + "clients=3", with(tooLarge, "V--"), whole + smaller + smaller, "UNSAFE V???"},
 		{"two do not", tries + "clients=3", with(tooLarge, "H--"), whole + smaller, ranOut},
 		{"nor do three", tries + "clients=4", with(tooLarge, "H--"), whole + smaller + smaller, ranOut},
 		{"two are asked for", tries + "clients=2", with(tooLarge, "V--"), whole, ranOut},
@@ -89,7 +89,7 @@ func TestOnlyASearchBehindADefaultForSomePropertiesIsSliced(t *testing.T) {
 func TestLongJobThatRunsOutIsNamedAsSuch(t *testing.T) {
 	p := plantest.Plan(plantest.Library("redis"), "ttl=30s pause=25s faults=crash property=no-stale-write")
 	safe := plantest.Must(p.Run(t.Context(), plan.Settings{}))
-	res := plantest.Must(verdict.TryDefaults(budget.Shared(t.Context(), 1), p, safe))
+	res := plantest.Must(verdict.SearchDefaults(budget.Shared(t.Context(), 1), p, safe, verdict.Question{}))
 	if res.Verdict != checker.Safe || len(res.Shortfalls) != 1 || res.Shortfalls[0].With != "a long job" || res.Shortfalls[0].EachAlone {
 		t.Errorf("got %s with %+v", plantest.Outcome(res), res.Shortfalls)
 	}

@@ -14,8 +14,8 @@ func TestKeyHoldsWhatTheFurtherSearchesDependOn(t *testing.T) {
 		areEqual      bool
 	}{
 		{"", "keeps-data", false},
-		{"trusts-all", "trusts-all keeps-data", true},
-		{"tries=clients", "tries=workload", false},
+		{"", "", true},
+		{"", "workload=write", false},
 	} {
 		if got := key(c.first) == key(c.second); got != c.areEqual {
 			t.Errorf("%q and %q: equal is %t", c.first, c.second, got)

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 
@@ -19,7 +20,7 @@ func resultOf(t *testing.T, text string, options ...verify.Option) *checker.Resu
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err == nil {
 		err = advice.AddBranches(p, r)
 	}

@@ -6,26 +6,24 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
-	"lockcheck/checker/report"
-	"lockcheck/checker/request"
 )
 
 // A complete search can still miss the user's question: it may not have tested the request, or a
 // default may hide a violation. This file keeps such a result from passing.
 
-// holdToQuestion returns a result with its gaps, or with the violation that a default hides.
-func holdToQuestion(ctx context.Context, c *plan.Plan, res *checker.Result) (*checker.Result, error) {
-	if c.Request.Trusts == request.TrustRequest || c.Request.Cover != "" {
-		return res, nil
+// holdToQuestion returns a draft with its gaps, or with the violation that a default hides.
+func holdToQuestion(ctx context.Context, d draft, q Question) (draft, error) {
+	if d.plan.Request.Cover != "" {
+		return d, nil
 	}
-	if mayPass(c, res) {
-		gaps, limit := Gaps(ctx, c, res)
+	if mayPass(d.plan, d.res) {
+		gaps, limit := findGaps(ctx, d.plan, d.res)
 		if limit != nil {
-			return decide(report.Evidence{Own: res, Stopped: limit}), nil
+			return finding{stopped: limit}.addTo(d), nil
 		}
-		res = report.WithGaps(res, slices.Concat(c.Request.Gaps, gaps)...)
+		d.gaps = slices.Concat(d.plan.Request.Gaps, gaps)
 	}
-	return searchDefaults(ctx, c, res)
+	return searchDefaults(ctx, d, q)
 }
 
 // mayPass reports whether a result is SAFE, or has only violations that its gate may accept.

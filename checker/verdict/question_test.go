@@ -11,21 +11,21 @@ import (
 
 func TestGaps(t *testing.T) {
 	plantest.CheckRules(t, []plantest.Rule{
-		{"of the result", "vacuous", script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, vacuous"},
-		{"of the request", "doubted vacuous", script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, config, vacuous"},
-		{"an UNSAFE stays", "doubted", script{"own": "HVH"}, "own", "UNSAFE HVH"},
-		{"a gate may accept it", "doubted keeps-data", script{"own": "HVH"}, "own", "UNSAFE HVH, config"},
-		{"or expect a property", "doubted must-hold=recoverable", script{"own": "VVH"}, "own", "UNSAFE VVH, config"},
-		{"but not lost data", "doubted keeps-data", script{"own": "VHH"}, "own", "UNSAFE VHH"},
-		{"a limit is reason enough", "doubted", script{"own": "??? depth"}, "own", "INCOMPLETE ??? depth"},
-		{"a picture", "doubted trusts-all", script{"own": "HHH"}, "own", "SAFE HHH"},
-		{"a cover", "vacuous cover", script{"own": "HHH"}, "own", "SAFE HHH"},
+		{"of the result", "verdict vacuous", script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, vacuous"},
+		{"of the request", "verdict doubted vacuous", script{"own": "HHH"}, "own", "INCOMPLETE HHH undecided, config, vacuous"},
+		{"an UNSAFE stays", "verdict doubted", script{"own": "HVH"}, "own", "UNSAFE HVH"},
+		{"a gate may accept it", "verdict doubted keeps-data", script{"own": "HVH"}, "own", "UNSAFE HVH, config"},
+		{"or expect a property", "verdict doubted must-hold=recoverable", script{"own": "VVH"}, "own", "UNSAFE VVH, config"},
+		{"but not lost data", "verdict doubted keeps-data", script{"own": "VHH"}, "own", "UNSAFE VHH"},
+		{"a limit is reason enough", "verdict doubted", script{"own": "??? depth"}, "own", "INCOMPLETE ??? depth"},
+		{"advice", "doubted", script{"own": "HHH"}, "own", "SAFE HHH"},
+		{"a cover", "verdict vacuous cover", script{"own": "HHH"}, "own", "SAFE HHH"},
 	})
 }
 
 // hidesNothing has the searches behind every default.
 var hidesNothing = script{
-	"own": "HH", "third client": "HH", "reads": "H", "long job": "HH",
+	"own": "HH", "third client": "HH", "reads": "H", "reads/any": "HH", "long job": "HH",
 	"stuck": "--H", "stuck/timed rules": "--H", "stuck/third client": "--H",
 }
 
@@ -38,17 +38,18 @@ func TestDefaults(t *testing.T) {
 		tries = "timed tries=all "
 
 		third = "own, third client@6250"
-		reads = ", reads@25000"
+		loss  = ", reads@25000"
+		reads = loss + ", reads/any@25000"
 		stuck = ", stuck@100000"
 		all   = third + reads + stuck + ", stuck/timed rules@100000, stuck/third client@25000, long job"
 
 		thirdTwice = third + ", third client@6250"
-		lesserHarm = thirdTwice + reads + ", long job"
+		lesserHarm = thirdTwice + loss + ", long job"
 	)
 	plantest.CheckRules(t, []plantest.Rule{
 		{"hide nothing", tries, hidesNothing, all, "SAFE HH"},
 		{"are stated", tries + "clients=2 workload=write work=1s property=no-stale-write", hidesNothing, "own", "SAFE HH"},
-		{"are trusted", "timed keeps-data", hidesNothing, "own", "SAFE HH"},
+		{"are not for advice", "timed keeps-data", hidesNothing, "own", "SAFE HH"},
 		{"but the job's", "timed tries=job-time", hidesNothing, "own, long job", "SAFE HH"},
 		{"but the clients", "timed tries=clients", hidesNothing, third, "SAFE HH"},
 		{"but the workload", "timed tries=workload", hidesNothing, "own" + reads, "SAFE HH"},
@@ -57,13 +58,14 @@ func TestDefaults(t *testing.T) {
 		{"a third client", tries, but(script{"third client": "HV"}), lesserHarm, "UNSAFE HV"},
 		{"needs no complete search", tries, but(script{"third client": "V? states"}), thirdTwice, "UNSAFE V?"},
 		{"outranks a gap", tries + "vacuous", but(script{"third client": "V?"}), thirdTwice, "UNSAFE V?"},
-		{"a job that reads", tries, but(script{"reads": "V"}), third + reads + reads, "UNSAFE ??V"},
+		{"a job that reads", tries, but(script{"reads": "V"}), third + loss + loss, "UNSAFE V??"},
+		{"or locks the holder out", tries, but(script{"reads/any": "HV"}), third + reads + ", reads/any@25000, long job", "UNSAFE HV"},
 		{"outranks a lesser harm", tries, but(script{"third client": "HV", "reads": "V"}),
-			thirdTwice + reads + reads, "UNSAFE ??V"},
+			thirdTwice + loss + loss, "UNSAFE V??"},
 		{"a long job", tries, but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, job-time"},
 		{"and a gap", tries + "vacuous", but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, vacuous, job-time"},
 		{"a signal", tries, but(script{"third client": "?? interrupt"}), third, "INCOMPLETE ?? interrupt"},
-		{"a bug", tries, but(script{"reads": "bug"}), third + reads, "error"},
+		{"a bug", tries, but(script{"reads": "bug"}), third + loss, "error"},
 		{"a limit", tries, but(script{"own": "?? depth"}), "own", "INCOMPLETE ?? depth"},
 		{"another promise", tries + "must-hold=grant-exclusion", but(script{"own": "VH"}), third + ", long job", "UNSAFE VH"},
 	})
@@ -74,7 +76,7 @@ func TestDefaults(t *testing.T) {
 			{"a SAFE " + gate, tries + gate, hidesNothing, all, "SAFE HH"},
 			{"a stuck lock " + gate, tries + gate, but(script{"stuck": "--V", "long job": "V"}),
 				third + reads + stuck + stuck + ", long job", "UNSAFE HHV, job-time"},
-			{"a lesser harm " + gate, tries + gate, but(script{"own": "HV", "long job": "V"}), third + reads + ", long job", "UNSAFE HV, job-time"},
+			{"a lesser harm " + gate, tries + gate, but(script{"own": "HV", "long job": "V"}), third + loss + ", long job", "UNSAFE HV, job-time"},
 			{"hides no loss " + gate, tries + gate, but(script{"own": "HV", "third client": "VV"}), thirdTwice, "UNSAFE V?"},
 			{"lost data " + gate, tries + gate, but(script{"own": "VH"}), "own", "UNSAFE VH"},
 		})
@@ -83,7 +85,7 @@ func TestDefaults(t *testing.T) {
 
 func TestDefaultThatRunsOutFallsBackOnFewFaults(t *testing.T) {
 	const (
-		tries = "two-faults tries=workload"
+		tries = "two-faults tries=workload property=no-stale-write"
 		whole = "own, reads@100000"
 		none  = whole + ", reads/none@100000"
 		pause = none + ", reads/pause@100000"
@@ -93,8 +95,8 @@ func TestDefaultThatRunsOutFallsBackOnFewFaults(t *testing.T) {
 		return script{"own": "HHH", "reads": "? states", "reads/none": "H", "reads/pause": withPause, "reads/crash": withCrash}
 	}
 	plantest.CheckRules(t, []plantest.Rule{
-		{"one fault is enough", tries, alone("V", "H"), pause + ", reads/pause@100000", "UNSAFE ???V"},
-		{"also after another has run out", tries, alone("? states", "V"), all + ", reads/crash@100000", "UNSAFE ???V"},
+		{"one fault is enough", tries, alone("V", "H"), pause + ", reads/pause@100000", "UNSAFE V???"},
+		{"also after another has run out", tries, alone("? states", "V"), all + ", reads/crash@100000", "UNSAFE V???"},
 		{"each is clear", tries, alone("H", "H"), all, "SAFE HHH; a job with fenced reads with each fault alone"},
 		{"one runs out", tries, alone("H", "? states"), all, "SAFE HHH; a job with fenced reads with --faults none or pause, and otherwise in part"},
 		{"a signal", tries, alone("? interrupt", "H"), pause, "INCOMPLETE ??? interrupt"},
@@ -125,7 +127,7 @@ func TestLossThatThreeClientsSufferWithoutTimingIsFollowedInTime(t *testing.T) {
 func TestLongJobMayBreakWhatNoGateOnALibraryLockNeeds(t *testing.T) {
 	const tries, searches, gap = "timed tries=job-time ", "own, long job", "INCOMPLETE HH undecided, job-time"
 	plantest.CheckRules(t, []plantest.Rule{
-		{"a gate on data", tries + "library keeps-data", but(script{"long job": "HV"}), searches, "SAFE HH"},
+		{"a gate on data", tries + "library keeps-data", but(script{"long job": "HV"}), searches, gap + " that keeps the data"},
 		{"needs the data", tries + "library keeps-data", but(script{"long job": "VH"}), searches, gap},
 		{"no gate", tries + "library", but(script{"long job": "HV"}), searches, gap},
 		{"a user's model", tries + "keeps-data", but(script{"long job": "HV"}), searches, gap},
@@ -138,7 +140,7 @@ func TestLockWithoutDataPromisesEveryProperty(t *testing.T) {
 	safe := plantest.ParseOutcome("-H", false)
 	safe.Properties = append(safe.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
 
-	res, err := verdict.TryDefaults(s.Context(), s.Plan, safe)
+	res, err := verdict.SearchDefaults(s.Context(), s.Plan, safe, verdict.Question{})
 	if got := plantest.Summarize(res, err); got != "UNSAFE VH" || s.Searches() != "third client@6250, third client@6250, long job" {
 		t.Errorf("got %q, after %s", got, s.Searches())
 	}
@@ -149,7 +151,7 @@ func TestStuckLockEndsTheWaitForAProof(t *testing.T) {
 	unproved := plantest.ParseOutcome("?H "+checker.LimitAbstraction, false)
 	unproved.Properties[0].Unproved = true
 
-	res, err := verdict.TryDefaults(s.Context(), s.Plan, unproved)
+	res, err := verdict.SearchDefaults(s.Context(), s.Plan, unproved, verdict.Question{})
 	if got := plantest.Summarize(res, err); got != "UNSAFE ?HV" || res.AwaitsProof() {
 		t.Errorf("got %q with %+v", got, res)
 	}
@@ -161,7 +163,7 @@ func TestLostDataLeavesNoPromiseToTry(t *testing.T) {
 	lost := plantest.ParseOutcome("V", false)
 	lost.Properties = append(lost.Properties, checker.PropertyResult{Name: "balance", Kind: "invariant", Decision: checker.Holds})
 
-	if res, err := verdict.TryDefaults(s.Context(), s.Plan, lost); res != lost {
+	if res, err := verdict.SearchDefaults(s.Context(), s.Plan, lost, verdict.Question{}); res != lost {
 		t.Errorf("got %s", plantest.Summarize(res, err))
 	}
 }

@@ -99,7 +99,7 @@ func TestPlanAndGateSeeTheSameDoubts(t *testing.T) {
 		want   checker.Verdict
 	}{{"", checker.Safe}, {"safe?", checker.Safe}, {"loss?", checker.Incomplete}, {"loss", checker.Unsafe}} {
 		req := withOtherOutcomes(target, "safe", c.others)
-		verdict := plantest.Must(verdict.Search(t.Context(), plantest.Must(verdict.Plan(target, req)))).Result.Verdict
+		verdict := plantest.Must(plantest.Verdict(t.Context(), plantest.Must(verdict.Plan(target, req)))).Result.Verdict
 		if doubts := verify.Doubts(target, req); verdict != c.want || (doubts != nil) != (c.want == checker.Incomplete) {
 			t.Errorf("beside %q: %s with the doubts %v, want %s", c.others, verdict, doubts, c.want)
 		}

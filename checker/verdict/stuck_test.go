@@ -1,56 +1,57 @@
 package verdict_test
 
 import (
+	"strings"
 	"testing"
 
-	"lockcheck/checker/plan"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify/plantest"
-	"lockcheck/model/effort"
 )
 
-func TestStuckLockIsHeldToTheDurations(t *testing.T) {
-	expiresInPause := plantest.MissedExpiry("(TIMED | paused[c] | !in_job(c))")
-	expiresAnyTime := plantest.MissedExpiry("true")
-	wedges := func(deadline string) *plan.Target {
-		return plantest.Heartbeat(
-			"  version: token_t; ", "  wedged: boolean;\n  version: token_t; ",
-			"undefine holder; version := 0;", "undefine holder; wedged := false; version := 0;",
-			"& isundefined(holder) &", "& isundefined(holder) & !wedged &",
-			`  rule "Work"`, `rule "Wedge"  --! delay [5s, 5s]
-			runs(c, working) ==> begin wedged := true; end;
-			rule "Deadline"  --! delay [`+deadline+`, `+deadline+`]
-			TIMED & runs(c, working) ==> begin phase[c] := done; end;
-			rule "Work"`,
-		)
-	}
+// overdue gets stuck if its lease expires before the job ends. A counter
+// makes the search in time as large as a test wants.
+const overdue = `
+--! duration TTL 30s "lease"
+--! duration JOB 10s "job"
+var
+  phase: enum { held, released, expired };
+  rounds: 0..ROUNDS;
+startstate begin phase := held; rounds := 0; end;
+--! delay [0, JOB]
+rule "Release" phase = held ==> begin phase := released; end;
+--! delay [TTL, TTL]
+rule "Expire" phase = held ==> begin phase := expired; end;
+--! delay [0, inf)
+rule "Count" phase = released & rounds < ROUNDS ==> begin rounds := rounds + 1; end;
+invariant "counted" rounds <= ROUNDS & (phase = released | rounds = 0);
+liveness "recoverable" phase = released;
+`
 
-	const stuck = "unsafe with --timing any"
-	for _, c := range []struct {
-		name        string
-		lock        *plan.Target
-		words, want string
-	}{
-		{"the timed lease starts before the pause", expiresInPause, "pause=18s", stuck},
-		{"a shorter pause", expiresInPause, "pause=17s", "safe."},
-		{"the shortest run skips a heartbeat", expiresAnyTime, "pause=18s", stuck},
-		{"every run skips a heartbeat", expiresAnyTime, "pause=17s", "safe."},
-		{"all properties", expiresInPause, "pause=40s property=all", stuck},
-		{"a late deadline", wedges("6s"), "timed=true faults=none", stuck},
-		{"a deadline that only the timed rules have", wedges("2s"), "timed=true faults=none", "safe."},
+func TestStuckRunThatIsNotRuledOutKeepsACheckOpen(t *testing.T) {
+	for _, c := range []struct{ rounds, words, want string }{
+		{"3", "job=10s", "safe."},
+		{"3", "job=1m", "unsafe with --timing any"},
+		{"9000", "job=1m", "unsafe with --timing any"},
+		{"9000", "job=10s", "stuck: the lock gets stuck if its steps may take any time"},
+		{"9000", "job=10s property=counted", "safe."},
 	} {
-		p := plantest.Plan(c.lock, "guard=fencing clients=2 "+c.words)
-		if got := plantest.Outcome(plantest.Must(verdict.Search(t.Context(), p)).Result); got != c.want {
-			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		p := plantest.Plan(plantest.Text(strings.ReplaceAll(overdue, "ROUNDS", c.rounds)), "timed "+c.words)
+		r := plantest.Must(plantest.Verdict(t.Context(), p))
+		if got := plantest.Outcome(r.Result); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%+v: got %q", c, got)
 		}
-	}
-}
+		if !r.Result.HasGap() {
+			continue
+		}
 
-func TestMoreClientsDoNotHideAStuckLock(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
-	p := plantest.Plan(plantest.MissedExpiry("true"), "guard=fencing clients=3 pause=18s")
-	const want = "unsafe with --timing any --clients 2"
-	if got := plantest.Outcome(plantest.Must(verdict.Search(t.Context(), p)).Result); got != want {
-		t.Errorf("got %q, want %q", got, want)
+		if fix := r.Result.Gaps[0].Fix; !strings.Contains(fix, "--property recoverable`") || r.Result.SoughtStuckLock {
+			t.Errorf("the gap says %q", fix)
+		}
+		for expect, isOpen := range map[string]bool{"": true, checker.Safe.String(): true, report.AnyResult: false} {
+			if got := report.Judge(&report.Compared{Report: r, Wanted: report.WantedBy(expect, nil, false)}).Open(); got != isOpen {
+				t.Errorf("expecting %q, it is open: %t", expect, got)
+			}
+		}
 	}
 }

@@ -17,7 +17,7 @@ func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {
 	starter = regexp.MustCompile("--! takeover.*").ReplaceAllString(starter, "") // so that only a search decides
 	for limit, want := range map[string]checker.Verdict{"1s": checker.Unsafe, "1h": checker.Safe} {
 		p := plantest.PlanWith(starter, plantest.Flags("--max-failover "+limit))
-		r := plantest.Must(verdict.Check(t.Context(), p))
+		r := plantest.Must(plantest.Check(t.Context(), p))
 		if isOther := verdict.TakeoverPlanOf(p, r) != nil; r.Result.Verdict != want || isOther != (want == checker.Unsafe) {
 			t.Errorf("--max-failover %s: %s, on another model: %t", limit, plantest.Outcome(r.Result), isOther)
 		}
@@ -29,7 +29,7 @@ func TestOnlyAMissedTakeoverIsShownOnAnotherModel(t *testing.T) {
 
 func TestAnotherViolationBesideATakeoverIsShownOnTheModelItself(t *testing.T) {
 	p := plantest.Plan(plantest.Heartbeat(), "max-failover=1h pause=1m clients=2")
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if r.Violation() == nil || verdict.TakeoverPlanOf(p, r) != nil || !verdict.HasModelOf(p, r) {
 		t.Errorf("got %s", plantest.Outcome(r.Result))
 	}

@@ -56,10 +56,11 @@ func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Opti
 
 	ctx, cancel := plan.WithTimeout(ctx, req.Timeout)
 	defer cancel()
-	r, err := verdict.CheckGoModel(ctx, p, sys)
+	final, err := verdict.CheckGoModel(ctx, p, sys)
 	if err != nil {
 		return nil, err
 	}
+	r := final.Report()
 	if err := advice.CompleteGoModel(ctx, p, sys, r); err != nil {
 		return nil, err
 	}
@@ -70,7 +71,7 @@ func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Opti
 // them, because a checkpoint cannot tell whether a model's functions have changed.
 var goSettings = []string{
 	"Faults", "Properties", "Deadlock", "Fair", "Progress", "Untimed", "NoRanks", "NoSymmetry", "Strict",
-	"Gaps", "Trusts", "ImpliedFaults", "SharedFlags",
+	"Gaps", "ImpliedFaults", "SharedFlags",
 	"MaxStates", "MaxDepth", "Timeout", "First", "Headline", "Workers", "Memory", "InMemory", "CacheStats",
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan/budget"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/gomodel"
@@ -44,10 +43,7 @@ func TestNamedFaultOfAGoModelMustOccur(t *testing.T) {
 	m.Fault("crash", "A", "crashes", func(lamp) bool { return false }, toggle)
 	m.Invariant("always", always)
 
-	for trusts, want := range map[request.Trust]checker.Verdict{0: checker.Incomplete, request.TrustRequest: checker.Safe} {
-		r := plantest.Must(verify.CheckModel(t.Context(), m, verify.Faults("crash"), func(r *request.Request) { r.Trusts = trusts }))
-		if r.Result.Verdict != want {
-			t.Errorf("trust %b: %s, want %s", trusts, r.Result.Verdict, want)
-		}
+	if res := plantest.Must(verify.CheckModel(t.Context(), m, verify.Faults("crash"))).Result; !res.HasGap() {
+		t.Errorf("got %s", res.Verdict)
 	}
 }

@@ -27,10 +27,11 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 	if err != nil {
 		return nil, err
 	}
-	r, err := verdict.Check(ctx, p)
+	final, err := verdict.Check(ctx, p, verdict.Question{})
 	if err != nil {
 		return nil, err
 	}
+	r := final.Report()
 	r.Notes = append(r.Notes, p.FlagWarningsBesideResult()...)
 	if err := advice.Complete(ctx, p, r, advice.Details{Repairs: true, FixBesideSafe: true}); err != nil {
 		return nil, err

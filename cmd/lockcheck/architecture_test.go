@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path"
@@ -69,6 +70,9 @@ func TestArchitecture(t *testing.T) {
 		"lockcheck/model/interpreter": {"checker", "cmd/internal/replay", "model/interpreter"},
 		"Judge":                       {"checker", "cmd/internal/replay"},
 
+		// A trial is no verdict, so only advice may have one.
+		"Trial": {"checker/advice", "checker/compare/matrix", "checker/verify/plantest", "cmd/internal/scaffold", "cmd/internal/studio/engine"},
+
 		// Only tests use the reference searches.
 		"lockcheck/model/interpreter/oracle":  {"model/interpreter/runtest"},
 		"lockcheck/model/interpreter/runtest": {},
@@ -92,7 +96,7 @@ func TestArchitecture(t *testing.T) {
 }
 
 // moduleImports returns the non-test imports of each package, for all platforms.
-// Obtaining an engine.Judge counts as importing "Judge".
+// Obtaining an engine.Judge counts as importing "Judge", and calling verdict.Try as importing "Trial".
 func moduleImports(t *testing.T) map[string][]string {
 	t.Helper()
 	const root = "../../"
@@ -118,6 +122,9 @@ func moduleImports(t *testing.T) map[string][]string {
 		for n := range ast.Preorder(file) {
 			if s, ok := n.(*ast.SelectorExpr); ok && (s.Sel.Name == "NewJudge" || s.Sel.Name == "NewRunJudge") {
 				names = append(names, "Judge")
+			}
+			if s, ok := n.(*ast.SelectorExpr); ok && types.ExprString(s) == "verdict.Try" {
+				names = append(names, "Trial")
 			}
 		}
 		imports[path.Dir(name)] = names

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -58,7 +59,7 @@ func needsFencing(t *testing.T, part string, target *plan.Target) {
 			t.Errorf("with %s: %v", part, err)
 			return
 		}
-		r, err := verdict.Search(t.Context(), p)
+		r, err := plantest.Verdict(t.Context(), p)
 		noError(t, err)
 		if r.Result.Verdict != want {
 			t.Errorf("with %s: got %v, want %v", part, r.Result.Verdict, want)

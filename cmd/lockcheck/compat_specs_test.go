@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -123,8 +124,7 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 			copies := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, c.part: {Data: []byte(c.text)}}
 			p, err := verdict.Plan(plan.FromFS(copies, "mine.murphi"), c.request)
 			noError(t, err)
-			p.Request.Trusts = request.TrustRequest
-			r, err := verdict.Search(t.Context(), p)
+			r, err := plantest.TryOnly(t.Context(), p)
 			noError(t, err)
 			if r.Result.Verdict != c.want {
 				t.Errorf("got %v, want %v", r.Result.Verdict, c.want)
@@ -185,8 +185,7 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 			}
 			p, err := verdict.Plan(plan.FromFS(copies, "mine.murphi"), c.request)
 			noError(t, err)
-			p.Request.Trusts = request.TrustRequest
-			r, err := verdict.Search(t.Context(), p)
+			r, err := plantest.TryOnly(t.Context(), p)
 			noError(t, err)
 			if r.Result.Verdict != c.want {
 				t.Errorf("got %v, want %v", r.Result.Verdict, c.want)
@@ -269,8 +268,7 @@ func TestNewLibraryNamesDoNotStopAStoredModel(t *testing.T) {
 	check := func(own string) (states int64, warnings int) {
 		p, err := verdict.Plan(plan.FromText("mine.murphi", string(text)+own), request.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
 		noError(t, err)
-		p.Request.Trusts = request.TrustRequest
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Try(t.Context(), p)
 		noError(t, err)
 		if p.Warnings != nil {
 			warnings = len(p.Warnings.Diagnostics)
@@ -310,8 +308,7 @@ func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
 		req := request.Request{Timed: true, Faults: "pause=1", Params: c.params, Properties: []string{c.property}}
 		p, err := verdict.Plan(plan.FromText("mine.murphi", string(text)), req)
 		noError(t, err)
-		p.Request.Trusts = request.TrustRequest
-		r, err := verdict.Search(t.Context(), p)
+		r, err := plantest.TryOnly(t.Context(), p)
 		noError(t, err)
 		if r.Result.Verdict != c.want {
 			t.Errorf("%v: %v, want %v", c.params, r.Result.Verdict, c.want)

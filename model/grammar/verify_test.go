@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model"
 	"lockcheck/model/interpreter/explore"
 	"lockcheck/model/interpreter/oracle"
@@ -27,7 +28,7 @@ func check(t *testing.T, text string, req request.Request) (*plan.Plan, *checker
 	if err != nil {
 		return nil, nil
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		if !errors.As(err, new(*checker.SpecError)) {
 			t.Errorf("%v\n%s", err, text)

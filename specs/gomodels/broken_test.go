@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
 	"lockcheck/specs/gomodels"
@@ -101,7 +102,7 @@ func violatedInLibrary(t *testing.T, target *plan.Target, params map[string]stri
 	plan, err := verdict.Plan(target, req)
 	noError(t, err)
 
-	r, err := verdict.Search(t.Context(), plan)
+	r, err := plantest.Verdict(t.Context(), plan)
 	noError(t, err)
 	return violated(t, r, c)
 }

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
 	"lockcheck/specs/gomodels"
@@ -49,7 +50,7 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 			noError(t, err)
 			plan, err := verdict.Plan(target, request.Request{Faults: kind, Params: params, Properties: properties, Limits: request.Limits{Selected: true}})
 			noError(t, err)
-			want, err := verdict.Search(t.Context(), plan)
+			want, err := plantest.Verdict(t.Context(), plan)
 			noError(t, err)
 			if got.Result.Verdict != want.Result.Verdict {
 				t.Errorf("%s in Go, but %s in the library", got.Result.Verdict, want.Result.Verdict)

@@ -1,6 +1,6 @@
 # Builds lockcheck at this action's ref, caches the program, and runs a table or a
 # suite. The build needs Go 1.21 or later, which fetches the toolchain in go.mod.
-# The step fails if `lockcheck compare` does: by default, if a lock can lose data.
+# The step fails if `lockcheck compare` does: by default, if a lock can lose data or get stuck.
 name: lockcheck
 description: Checks distributed-lock protocols, and reports unexpected results
 inputs:

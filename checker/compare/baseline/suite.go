@@ -47,8 +47,8 @@ func (s *reference) compareCheck(k *report.Compared, j *judgement) {
 	switch {
 	case s.Check.Name == "":
 		j.Changes = []report.Difference{{Severity: report.Warning, From: "baseline", Kind: "missing"}}
-	case k.Report != nil && s.Check.SearchedVerdict() == k.Report.Result.WithoutGaps().Verdict.String():
-		s.compareCounts(k.Report.Result.WithoutGaps(), j)
+	case k.Report != nil && s.Check.SearchedVerdict() == k.Report.Result.SearchedVerdict().String():
+		s.compareCounts(k.Report.Result, j)
 		s.compareFacts(k, j)
 		s.compareJob(k, j)
 	case !j.Open():
@@ -88,14 +88,15 @@ func (s *reference) compareCounts(res *checker.Result, j *judgement) {
 		return
 	}
 
-	if res.Sliced && mayBeWhole(was, now, res.Limit != nil) {
+	isLimited := res.Limit != nil && !res.HasGap()
+	if res.Sliced && mayBeWhole(was, now, isLimited) {
 		now.States, now.Transitions, now.Depth = was.States, was.Transitions, was.Depth
 		j.Uncompared = true
 	}
 	j.Changes = diffCounts(was, now, s.Strict)
 
 	// The stored search went further, and the rest of this one might have found a new violation.
-	outgrewLimit := res.Limit != nil && s.Check.decode(res.PropertyNames()).leavesUndecided(res)
+	outgrewLimit := isLimited && s.Check.decode(res.PropertyNames()).leavesUndecided(res)
 	endedEarly := res.CutShort() || res.Durations == checker.DurationsUndecided || outgrewLimit
 	isUndecided := func(p checker.PropertyResult) bool { return p.Decision == checker.Undecided }
 	if endedEarly && res.Verdict == checker.Unsafe && slices.ContainsFunc(res.Properties, isUndecided) {

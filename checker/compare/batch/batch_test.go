@@ -17,6 +17,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
 	"lockcheck/model/effort"
 	"lockcheck/out"
 )
@@ -114,10 +115,12 @@ func TestOutputDoesNotDependOnResourcesOrCache(t *testing.T) {
 
 func TestCacheRejectsWrongCounterexamples(t *testing.T) {
 	s := load(t, "timing: bounded, durations: {max-pause: 1h}")
-	text, err := json.Marshal(new(Batch).compacted(run(t, s, Options{}).Checks[0].Report.Result))
-	must(t, err)
 	b := New(s, Options{})
 	plan, err := b.plan(b.jobs[0])
+	must(t, err)
+	_, record, err := b.result(t.Context(), plan, verdict.Question{})
+	must(t, err)
+	text, err := json.Marshal(record)
 	must(t, err)
 	cache := OpenCache(t.TempDir(), "build")
 	for name, damage := range map[string]func(*checker.PropertyResult){
@@ -131,11 +134,11 @@ func TestCacheRejectsWrongCounterexamples(t *testing.T) {
 		"other property": func(p *checker.PropertyResult) { p.Name = "other" },
 		"other kind":     func(p *checker.PropertyResult) { p.Kind = "liveness" },
 	} {
-		var res checker.Result
+		var res struct{ Searched checker.Result }
 		must(t, json.Unmarshal(text, &res))
-		damage(&res.Properties[0])
+		damage(&res.Searched.Properties[0])
 		cache.put("key", &res)
-		if hit := cache.get("key", plan) != nil; hit != (name == "intact") {
+		if _, hit := cache.get("key", plan); hit != (name == "intact") {
 			t.Errorf("%s: hit is %t", name, hit)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"sync/atomic"
 
-	"lockcheck/checker"
 	"lockcheck/checker/compare/internal/filecache"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/verdict"
@@ -32,26 +31,23 @@ func (c *Cache) Close() error {
 	return c.store.Err()
 }
 
-// get returns the cached result of p, or nil.
-func (c *Cache) get(key string, p *plan.Plan) *checker.Result {
+// get returns the cached verdict of p, if there is one that replays.
+func (c *Cache) get(key string, p *plan.Plan) (_ verdict.Final, isFound bool) {
 	if c == nil {
-		return nil
+		return verdict.Final{}, false
 	}
 	c.lookups.Add(1)
-	text, ok := c.store.Get(c.build + key)
-	var compact checker.Result
-	if !ok || json.Unmarshal(text, &compact) != nil {
-		return nil
+	var record verdict.Record
+	if !c.load(key, &record) {
+		return verdict.Final{}, false
 	}
-	res, err := p.Restore(&compact)
+	final, err := record.Restore(p)
 	if err != nil {
-		return nil
+		return verdict.Final{}, false
 	}
 	c.hits.Add(1)
-	return res
+	return final, true
 }
-
-func (c *Cache) hasResult(p *plan.Plan) bool { return c != nil && c.has(verdict.Key(p)) }
 
 func (c *Cache) has(key string) bool {
 	if c == nil {

@@ -14,15 +14,11 @@ import (
 
 // This file has the further searches of a [report.Choice]. They leave the batch's own results as they are.
 
-// A LimitQuery asks what "lockcheck check" would add to the result of a check that has run.
+// A LimitQuery asks for the size from which the fault of a check that has run does harm.
 type LimitQuery struct {
 	Check int // its index in the batch
 	// Result is a copy of its result, with a report of its own. It receives the answer.
 	Result *report.Compared
-	// Trusts holds the defaults that are not to be tried.
-	Trusts request.Trust
-	// Margin asks for the size from which its fault does harm.
-	Margin bool
 }
 
 // AddLimits answers queries in parallel.
@@ -34,16 +30,6 @@ func (b *Batch) AddLimits(ctx context.Context, queries []LimitQuery) error {
 }
 
 func (b *Batch) addLimit(ctx context.Context, query LimitQuery, share request.Limits) error {
-	if query.Trusts != request.TrustDefaults {
-		defaults := DefaultsQuery{Check: query.Check, Trusts: query.Trusts}
-		if err := b.tryDefaults(ctx, defaults, query.Result, share); err != nil {
-			return err
-		}
-	}
-	if !query.Margin {
-		return nil
-	}
-
 	p, err := b.plan(b.jobOf[query.Check])
 	if err != nil {
 		return err

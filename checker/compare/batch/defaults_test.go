@@ -40,29 +40,6 @@ func TestCacheKeepsWhatADefaultHides(t *testing.T) {
 	}
 }
 
-func TestTryDefaultsFinishesAVerdict(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
-	dir := t.TempDir()
-	for _, state := range []string{"cold", "warm"} {
-		for check, want := range map[string]string{
-			`protocol: zkqueue, faults: crash=1, params: {recheck: "no"}`: "unsafe",
-			`protocol: zkqueue, faults: none`:                             "safe",
-			`protocol: ttl, pause: 25s`:                                   "incomplete",
-		} {
-			s := load(t, check)
-			s.Checks[0].Request.Trusts = request.TrustDefaults
-			b := New(s, Options{Cache: OpenCache(dir, "build")})
-			k := &b.Comparison.Checks[0]
-			if err := b.Run(t.Context(), nil); err != nil || k.Verdict() != "safe" || !k.Report.HasUntriedDefaults {
-				t.Fatalf("%s: at first %s, %v", check, k.Verdict(), err)
-			}
-			if err := b.TryDefaults(t.Context(), []DefaultsQuery{{Check: 0}}); err != nil || k.Verdict() != want {
-				t.Errorf("%s, with a %s cache: %s, %v", check, state, k.Verdict(), err)
-			}
-		}
-	}
-}
-
 // editedStarter writes the starter model with some pairs of texts replaced, and returns its path.
 func editedStarter(t *testing.T, pairs ...string) string {
 	t.Helper()
@@ -115,7 +92,7 @@ func TestLesserHarmDoesNotHideAMistakeInTheModel(t *testing.T) {
 		editedStarter(t, expiresAfterCrash, ")"):                         "passes",
 		editedStarter(t, expiresAfterCrash, ")", sends, checksAndWrites): "open",
 	} {
-		for _, expect := range []string{"", ", expect: no-data-loss"} {
+		for expect, want := range map[string]string{"": "fails", ", expect: no-data-loss": want} { // the lock gets stuck
 			check := fmt.Sprintf(`protocol: %q, faults: "pause,crash", params: {guard: fencing, clients: 2}%s`, model, expect)
 			if got := outcomeOf(t, check); got != want {
 				t.Errorf("%s: it %s, but should be %q", check, got, want)
@@ -167,15 +144,20 @@ func TestInterruptedSearchBehindADefaultIsNotCached(t *testing.T) {
 	dir := t.TempDir()
 	verdictWith := func(ctx context.Context) string {
 		s := load(t, `protocol: zkqueue, faults: crash=1, params: {recheck: "no"}`)
-		s.Checks[0].Request.Trusts = request.TrustDefaults
 		b := New(s, Options{Cache: OpenCache(dir, "build")})
-		must(t, b.Run(t.Context(), nil))
-		must(t, b.TryDefaults(ctx, []DefaultsQuery{{Check: 0}}))
+		must(t, b.Run(ctx, nil))
 		return b.Comparison.Checks[0].Verdict()
 	}
 
-	interrupted, cancel := context.WithCancel(t.Context())
+	ended, cancel := context.WithCancel(t.Context())
 	cancel()
+	searches := 0
+	interrupted := request.WithSearchHook(t.Context(), func(search context.Context) context.Context {
+		if searches++; searches == 1 { // the check's own
+			return search
+		}
+		return ended
+	})
 	if first, second := verdictWith(interrupted), verdictWith(t.Context()); first != "incomplete" || second != "unsafe" {
 		t.Errorf("it is %s, and then %s", first, second)
 	}

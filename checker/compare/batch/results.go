@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"unique"
@@ -21,88 +20,97 @@ import (
 // A search is shared by requests that are equivalent but spelled differently.
 type search struct {
 	sync.Mutex
-	compact *checker.Result // nil until there is a reproducible result
+	record *verdict.Record // nil until there is a reproducible result
 }
 
-// result returns the report of a plan and its compacted result. It searches only
-// if neither this run nor the cache has the result.
-func (b *Batch) result(ctx context.Context, p *plan.Plan) (*report.Report, *checker.Result, error) {
-	if p.Request.HasRequirements() { // several models decide it, so it has no compact form
-		r, err := verdict.Check(ctx, p)
-		return r, nil, err
+// result returns the verdict of a plan and its record. It searches only if neither this run nor the
+// cache has the verdict.
+func (b *Batch) result(ctx context.Context, p *plan.Plan, q verdict.Question) (verdict.Final, *verdict.Record, error) {
+	if p.Request.HasRequirements() { // it has no record
+		final, err := verdict.Check(ctx, p, q)
+		return final, nil, err
 	}
-	key := verdict.Key(p)
+	key := keyOf(p, q)
 	entry, _ := b.searches.LoadOrStore(sha256.Sum256([]byte(key)), &search{})
 	s := entry.(*search)
 	s.Lock()
 	defer s.Unlock()
-	if s.compact == nil {
-		s.compact = b.withinStateLimit(p)
+
+	if s.record == nil {
+		s.record = b.withinStateLimit(p, q)
 	}
-	if s.compact != nil {
-		full, err := p.Restore(s.compact)
-		return verdict.ReportOf(p, full), s.compact, err
+	if s.record != nil {
+		final, err := s.record.Restore(p)
+		return final, s.record, err
 	}
-	if full := b.opt.Cache.get(key, p); full != nil {
-		s.compact = b.compacted(full)
-		return verdict.ReportOf(p, full), s.compact, nil
+	if final, isCached := b.opt.Cache.get(key, p); isCached {
+		s.record = final.Record(b.shareLists)
+		return final, s.record, nil
 	}
-	r, err := b.check(ctx, p)
+
+	final, err := b.check(ctx, p, q)
 	if err != nil {
-		return nil, nil, err
+		return final, nil, err
 	}
-	r.Result = new(*r.Result) // the original may point into the search, and keep its states alive
-	compact := b.compacted(r.Result)
-	if !compact.CutShort() && ctx.Err() == nil { // a search for the flag to blame may have ended early too
-		s.compact = compact
-		b.opt.Cache.put(key, compact)
+	record := final.Record(b.shareLists)
+	if !record.Result().CutShort() && ctx.Err() == nil { // a search for the flag to blame may have ended early too
+		s.record = record
+		b.opt.Cache.put(key, record)
 	}
-	return r, compact, nil
+	return final, record, nil
+}
+
+// keyOf identifies the verdict of a plan.
+func keyOf(p *plan.Plan, q verdict.Question) string {
+	return fmt.Sprint(verdict.Key(p), " ", q.WithoutJobTime)
 }
 
 // withinStateLimit returns the result of p's search without its limit on states, if this
 // run has one that stayed within the limit, or else nil.
-func (b *Batch) withinStateLimit(p *plan.Plan) *checker.Result {
+func (b *Batch) withinStateLimit(p *plan.Plan, q verdict.Question) *verdict.Record {
 	limit := p.Request.MaxStates
 	if limit == 0 || p.Request.Timed || p.Request.AnyClients != "" { // those also limit zones, or a proof
 		return nil
 	}
 	unlimited := *p
 	unlimited.Request.MaxStates = 0
-	entry, ok := b.searches.Load(sha256.Sum256([]byte(verdict.Key(&unlimited))))
+	entry, ok := b.searches.Load(sha256.Sum256([]byte(keyOf(&unlimited, q))))
 	if !ok {
 		return nil
 	}
 	s := entry.(*search)
 	s.Lock()
 	defer s.Unlock()
-	if s.compact == nil || s.compact.Sliced || s.compact.States > limit {
+	if s.record == nil {
 		return nil
 	}
-	if s.compact.Zones > 0 || s.compact.Durations != checker.DurationsIgnored { // the limit also applies to the further searches
+	res := s.record.Result()
+	if res.Sliced || res.States > limit {
 		return nil
 	}
-	return s.compact
+	if res.Zones > 0 || res.Durations != checker.DurationsIgnored { // the limit also applies to the further searches
+		return nil
+	}
+	return s.record
 }
 
-func (b *Batch) check(ctx context.Context, p *plan.Plan) (*report.Report, error) {
-	if b.opt.Remote != nil {
+func (b *Batch) check(ctx context.Context, p *plan.Plan, q verdict.Question) (verdict.Final, error) {
+	if b.opt.Remote != nil && !q.WithoutJobTime { // a worker asks what the command check does
 		return b.opt.Remote(ctx, p)
 	}
-	return verdict.Check(ctx, p)
+	return verdict.Check(ctx, p, q)
 }
 
-// compacted returns a copy of res whose traces hold only rule numbers and times.
-func (b *Batch) compacted(res *checker.Result) *checker.Result {
-	c := *res
-	c.Properties, c.Covers, c.Rules = slices.Clone(c.Properties), intern(&b.lists, c.Covers), intern(&b.lists, c.Rules)
-	for i, p := range c.Properties {
-		c.Properties[i].Name = strings.Clone(p.Name)
-		if t := p.Trace; t != nil {
-			c.Properties[i].Trace = &checker.Trace{StartInstance: t.StartInstance, Instances: intern(&b.lists, t.Instances), Times: t.Times, Loop: t.Loop}
+// shareLists replaces the lists of a record's result with those that the batch has already.
+func (b *Batch) shareLists(res *checker.Result) {
+	res.Covers = intern(&b.lists, res.Covers)
+	res.Rules = intern(&b.lists, res.Rules)
+	for i, q := range res.Properties {
+		res.Properties[i].Name = strings.Clone(q.Name)
+		if q.Trace != nil {
+			q.Trace.Instances = intern(&b.lists, q.Trace.Instances)
 		}
 	}
-	return &c
 }
 
 // intern returns a deep copy of list that equal lists share; in a sweep most are
@@ -133,8 +141,10 @@ func (b *Batch) internCaveats(list report.CaveatList) (copied report.CaveatList)
 	return shared.(report.CaveatList)
 }
 
-// withSources adds to r its command line and the positions of its rules.
-func withSources(r *report.Report, p *plan.Plan, command string) *report.Report {
+// withSources returns the report of a verdict, with its command line and the positions of its rules.
+func withSources(final verdict.Final, p *plan.Plan, command string) *report.Report {
+	r := final.Report()
+	r.Result = new(*r.Result)   // the original may point into the search, and keep its states alive
 	if r.Result.Varied == nil { // otherwise only its own command shows the run in a picture
 		r.Command = command
 	}
@@ -144,7 +154,7 @@ func withSources(r *report.Report, p *plan.Plan, command string) *report.Report 
 
 // retain returns r while there is memory to spare. After that it returns an
 // abridged report and a function that rebuilds r.
-func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*report.Report, func() *report.Report) {
+func (b *Batch) retain(r *report.Report, j *job, record *verdict.Record) (*report.Report, func() *report.Report) {
 	const reportBytes, variableBytes = 64 << 10, 100 // estimates
 	size := reportBytes
 	for _, p := range r.Result.Properties {
@@ -152,13 +162,12 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 			size += (len(t.Steps) + 1) * len(t.Start.Vars) * variableBytes
 		}
 	}
-	if b.retained.Add(int64(size)) <= b.opt.spare() || compact == nil {
+	if b.retained.Add(int64(size)) <= b.opt.spare() || record == nil {
 		return r, nil
 	}
-	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: b.internCaveats(r.CaveatList), Result: compact}
+	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: b.internCaveats(r.CaveatList), Result: record.Result()}
 	abridged.Vacuous, abridged.Clients, abridged.IdleFaults, abridged.DurationsUndecided = r.Vacuous, r.Clients, r.IdleFaults, r.DurationsUndecided // gates read them
 	abridged.ReachedHazards = r.ReachedHazards
-	abridged.HasUntriedDefaults = r.HasUntriedDefaults
 	if r.Result.Varied != nil {
 		abridged.Command = r.Command
 	}
@@ -176,10 +185,10 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 			panic(err)
 		}
 		defer b.planner.Release(p)
-		res, err := p.Restore(compact)
+		final, err := record.Restore(p)
 		if err != nil {
 			panic(err)
 		}
-		return withSources(verdict.ReportOf(p, res), p, cmp.Or(j.command, command(&b.checks[j.checks[0]])))
+		return withSources(final, p, cmp.Or(j.command, command(&b.checks[j.checks[0]])))
 	}
 }

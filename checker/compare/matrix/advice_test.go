@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 )
 
 func TestWhichRowsGetAdvice(t *testing.T) {
@@ -142,7 +142,7 @@ func TestTimedCheckHasAPauseOnlyIfTheModelBoundsIt(t *testing.T) {
 		{withPause, "crash", "none"},
 		{withLease, "pause", "none"},
 	} {
-		got := withDurations(columnOf(t, modelFile(t, "m", c.declarations, c.fault)).Target, suite.Check{}).Request
+		got := withDurations(columnOf(t, modelFile(t, "m", c.declarations, c.fault)).Target, request.Request{})
 		if !got.Timed || got.Faults != c.want {
 			t.Errorf("%+v: got --faults %s", c, got.Faults)
 		}

@@ -69,7 +69,6 @@ func (t *Table) addLease(i int, req request.Request) error {
 func (t *Table) addChoice(ctx context.Context, b *batch.Batch) error {
 	t.Choice = t.newChoice()
 	var queries []batch.LimitQuery
-	var refills []func()
 	first := 0 // the index of the row's first check in the batch
 	for i, r := range t.rows {
 		lock := &t.Choice.Locks[i]
@@ -78,20 +77,14 @@ func (t *Table) addChoice(ctx context.Context, b *batch.Batch) error {
 				continue
 			}
 			shown := original.copyTo(&lock.Cells[n])
-			query := batch.LimitQuery{Check: first + n, Result: shown.result, Trusts: r.trustedIn(original), Margin: t.hasOneSizedFault(r, original)}
-			queries = append(queries, query)
-			refills = append(refills, func() { shown.refill(original, r.severe) })
+			if t.hasOneSizedFault(r, original) {
+				queries = append(queries, batch.LimitQuery{Check: first + n, Result: shown})
+			}
 		}
 		first += len(r.cells)
 	}
 
-	if err := b.AddLimits(ctx, queries); err != nil {
-		return err
-	}
-	for _, refill := range refills {
-		refill()
-	}
-	return nil
+	return b.AddLimits(ctx, queries)
 }
 
 // newChoice returns the choice with what needs no further search.
@@ -109,8 +102,8 @@ func (t *Table) newChoice() *report.Choice {
 	}
 	choice.SinglePause = slices.ContainsFunc(t.faults.kinds, isSinglePause)
 
-	// The choice states the searches behind the defaults itself, because it may run more of them.
-	choice.Notes = slices.DeleteFunc(slices.Clone(t.Notes), func(note string) bool { return slices.Contains(t.defaultsNotes, note) })
+	// The choice has its own words for the searches that ran out.
+	choice.Notes = slices.DeleteFunc(slices.Clone(t.Notes), func(note string) bool { return note == t.shortfallNote })
 	for _, r := range t.rows {
 		lock := report.Candidate{MatrixRow: *r.MatrixRow, GivenLease: r.givenLease}
 		lock.Cells = slices.Clone(r.Cells)
@@ -119,42 +112,13 @@ func (t *Table) newChoice() *report.Choice {
 	return choice
 }
 
-// copyTo returns a copy of a cell that has a report. The copy shows itself in shown.
-func (c *cell) copyTo(shown *report.MatrixCell) *cell {
-	copied := *c
-	copied.MatrixCell = shown
-	copied.result = new(*c.result.Unabridged())
-	copied.result.Report = new(*copied.result.Report)
-	copied.result.Report.Omissions = slices.Clip(copied.result.Report.Omissions)
-	shown.Check = copied.result
-	return &copied
-}
-
-// refill updates the copy of a cell if a default has hidden something from the original.
-func (c *cell) refill(original *cell, severe []string) {
-	res := c.result.Report.Result
-	if c.result.Verdict() == original.Verdict {
-		return
-	}
-	if res.Varied != nil {
-		c.Why = report.VariationNote(res.Varied)
-		c.inquiry.ForgetProperties()
-	}
-	c.fill(severe)
-}
-
-// trustedIn returns the defaults that the choice need not try in a cell. A table skips them all once any
-// lock has failed, but a reader will choose among the others. A lock that loses data in another
-// cell is ruled out, so it only needs a limit that does not rest on a short job.
-func (r *row) trustedIn(c *cell) request.Trust {
-	losesData := func(c *cell) bool { return c.result.Report != nil && c.result.Report.LosesData() }
-	switch {
-	case c.triedDefaults || !c.hasUntriedDefaults():
-		return request.TrustDefaults
-	case slices.ContainsFunc(r.faultCells(), losesData):
-		return request.TrustDefaults &^ request.TrustJobTime
-	}
-	return 0
+// copyTo gives shown a copy of the result of a cell that has a report, and returns that.
+func (c *cell) copyTo(shown *report.MatrixCell) *report.Compared {
+	copied := new(*c.result.Unabridged())
+	copied.Report = new(*copied.Report)
+	copied.Report.Omissions = slices.Clip(copied.Report.Omissions)
+	shown.Check = copied
+	return copied
 }
 
 // hasOneSizedFault reports whether a cell has a single kind of fault, whose size the user gave.
@@ -177,7 +141,6 @@ func (t *Table) otherFaultsCommand() string {
 func checkOfCell(c *cell) request.Request {
 	req := c.request.Request
 	request.SetCell(&req, false)
-	req.Trusts = 0
 	req.HarmStates = 0
 	req.MustKeepData = false
 	return req

@@ -43,9 +43,9 @@ func TestOnlyALockThatFailsByItsDurationsGetsSettings(t *testing.T) {
 	}
 }
 
-func TestChoiceTriesTheDefaultsThatAFailedTableSkips(t *testing.T) {
+func TestChoiceAddsOnlyLimitsToTheCells(t *testing.T) {
 	table := choose(t, request.Request{Pause: "25s"}, false, "redis", "redisson")
-	if own, shown := table.Rows[0].Cells[0], table.Choice.Locks[0].Cells[0]; own.Verdict != "safe" || shown.Verdict != "incomplete" {
+	if own, shown := table.Rows[0].Cells[0], table.Choice.Locks[0].Cells[0]; own.Verdict != "incomplete" || shown.Verdict != "incomplete" {
 		t.Errorf("the table's cell is %s, and that of the choice %s", own.Verdict, shown.Verdict)
 	}
 	if own, shown := table.Rows[1].Cells[0], table.Choice.Locks[1].Cells[0]; own.Check.Report.Margin != nil || shown.Check.Report.Margin.Below != "20s" {

@@ -39,8 +39,10 @@ func TestCellsAnswerTheQuestion(t *testing.T) {
 		{"a fault without a budget", "ttl", "safe", request.Request{Faults: "pause=0"}, "incomplete!"},
 		{"a flag that no cell uses", "redis", "", withDelay(""), "incomplete!"},
 		{"a flag that one cell uses", "redis", "", withDelay("delay=1"), "safe safe safe"},
-		{"a lesser harm", "liquibase", "", request.Request{Faults: "crash"}, "unsafe"},
-		{"a lesser harm beside an unused flag", "liquibase", "", request.Request{Faults: "crash", Params: params{"reads": "fenced"}}, "unsafe!"},
+		{"a lock that stays stuck", "liquibase", "", request.Request{Faults: "crash"}, "unsafe!"},
+		{"a gate on data accepts that", "liquibase", report.NoDataLoss, request.Request{Faults: "crash"}, "unsafe"},
+		{"a lock that is only granted twice", "ttl-fencing", "", request.Request{Faults: "clock-jump"}, "unsafe"},
+		{"a lesser harm beside an unused flag", "liquibase", report.NoDataLoss, request.Request{Faults: "crash", Params: params{"reads": "fenced"}}, "unsafe!"},
 		{"the default job", "redis", "", shortPause, "incomplete!"},
 		{"the default job in a gate", "redis", report.NoDataLoss, shortPause, "incomplete!"},
 		{"a third client", "zkqueue-no-recheck", "safe", request.Request{Faults: "crash"}, "unsafe!"},
@@ -54,20 +56,19 @@ func TestCellsAnswerTheQuestion(t *testing.T) {
 	}
 }
 
-func TestLibraryLockSkipsItsDefaultsOnlyOnceTheTableHasFailed(t *testing.T) {
-	req := request.Request{Pause: "5s", Faults: "failover=1", Params: params{"ttl": "30s"}}
-	for _, c := range []struct {
-		expect   string
-		baseline bool
-		want     string
-	}{
-		{"", false, "safe"},
-		{report.NoDataLoss, false, "safe"},
-		{report.NoDataLoss, true, "incomplete"},
-	} {
-		table, _ := runTable(t, Request{Protocols: []string{"redis"}, Expect: c.expect, Baseline: c.baseline, Request: req})
-		if got := table.Rows[0].Cell("pause=1").Verdict; got != c.want {
-			t.Errorf("%+v: the pause is %s", c, got)
+func TestCellDoesNotDependOnAFailureBesideIt(t *testing.T) {
+	for _, expect := range []string{"", report.NoDataLoss, report.AnyResult} {
+		for _, c := range []struct {
+			locks, faults, want string
+			request             request.Request
+		}{
+			{"redis", "pause=1", "incomplete", request.Request{Pause: "5s", Faults: "failover=1", Params: params{"ttl": "30s"}}},
+			{"zkqueue-no-recheck ttl", "crash", "unsafe", request.Request{Faults: "crash,failover"}},
+		} {
+			table, _ := runTable(t, Request{Protocols: strings.Fields(c.locks), Expect: expect, Request: c.request})
+			if got := table.Rows[0].Cell(c.faults).Verdict; got != c.want {
+				t.Errorf("%s, expecting %q: %s is %s", c.locks, expect, c.faults, got)
+			}
 		}
 	}
 }

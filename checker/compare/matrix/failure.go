@@ -32,6 +32,10 @@ func failureLine(comparison *report.Comparison) string {
 			return "FAILED: a model has a run-time error in " + someCells(broken, len(comparison.Checks)) + "."
 		case slices.ContainsFunc(failed, hasOtherHarm):
 			harm = "a lock is UNSAFE"
+		case !slices.ContainsFunc(failed, losesData):
+			return "FAILED: a lock can get stuck for good in " + someCells(len(failed), len(comparison.Checks)) + ". To accept that, add --expect no-data-loss."
+		case slices.ContainsFunc(failed, func(cell *report.Compared) bool { return !losesData(cell) }):
+			harm = "data can be lost or a lock can get stuck"
 		}
 		return "FAILED: " + harm + " in " + someCells(len(failed), len(comparison.Checks)) + "." + howToAccept
 	}
@@ -56,9 +60,14 @@ func countRunTimeErrors(cells []*report.Compared) (count int) {
 	return count
 }
 
-// hasOtherHarm reports whether a cell fails without being known to lose data.
+// hasOtherHarm reports whether a cell fails without being known to lose data or to get stuck.
 func hasOtherHarm(cell *report.Compared) bool {
-	return !slices.ContainsFunc(cell.Differences, func(d report.Difference) bool { return words.LosesData(d.Name) })
+	isStuck := func(d report.Difference) bool { return d.Name == words.Recoverable }
+	return !losesData(cell) && !slices.ContainsFunc(cell.Differences, isStuck)
+}
+
+func losesData(cell *report.Compared) bool {
+	return slices.ContainsFunc(cell.Differences, func(d report.Difference) bool { return words.LosesData(d.Name) })
 }
 
 func someCells(some, all int) string {

@@ -5,8 +5,12 @@ import (
 	"context"
 	"slices"
 
+	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verdict"
 )
 
@@ -59,11 +63,56 @@ func inquiriesOf(cells []*cell) (all []*verdict.Cell) {
 
 // pursue has the cells decided as far as the table wants, with the models and resources of b.
 func (t *Table) pursue(ctx context.Context, b *batch.Batch, cells []*cell) error {
+	if err := verdict.Pursue(inquiriesOf(cells), runnerFor(ctx, b, cells)); err != nil {
+		return err
+	}
+	for _, c := range cells {
+		t.recordInquiry(c)
+	}
+	return nil
+}
+
+// confirmPass keeps a table from passing if a violation that it accepts hides a stuck lock or a run-time error.
+// The cells must have been judged.
+func (t *Table) confirmPass(ctx context.Context, b *batch.Batch, cells []*cell) error {
+	if slices.ContainsFunc(cells, func(c *cell) bool { return c.result.Failed() }) {
+		return nil
+	}
+	if err := verdict.ConfirmPass(inquiriesOf(cells), runnerFor(ctx, b, cells)); err != nil {
+		return err
+	}
+
+	var undecided []string
+	for _, c := range cells {
+		found := &c.inquiry
+		if found.FailsStep {
+			c.result.Pending = report.CorrectRunTimeError
+		}
+		if found.AlsoStuck != "" {
+			c.result.Differences = append(c.result.Differences, report.Difference{
+				Severity: report.Error, From: "suite", Kind: "property", Name: found.AlsoStuck, Want: words.Holds, Got: checker.Violated.String(),
+			})
+			t.Notes = append(t.Notes, c.result.Name+" can also get stuck: lockcheck check "+found.StuckCommand)
+		}
+		c.result.Untested = cmp.Or(c.result.Untested, c.result.Pending)
+		if found.ErrorUndecided {
+			undecided = slices.Compact(append(undecided, c.result.Cell.Protocol))
+		}
+	}
+	if undecided != nil {
+		scope := "only a partial search for run-time errors in " + phrase.And(undecided)
+		t.noteSetting(scope, report.TableSetting{Text: scope, Partly: true})
+	}
+	return nil
+}
+
+// runnerFor returns the function that runs the further checks of some cells.
+func runnerFor(ctx context.Context, b *batch.Batch, cells []*cell) func([]verdict.FollowUp) error {
 	checkOf := map[*verdict.Cell]suite.Check{}
 	for _, c := range cells {
 		checkOf[&c.inquiry] = c.request
 	}
-	err := verdict.Pursue(inquiriesOf(cells), func(wanted []verdict.FollowUp) error {
+	return func(wanted []verdict.FollowUp) error {
 		var searches followUps
 		for _, search := range wanted {
 			check := checkOf[search.Cell]
@@ -71,15 +120,7 @@ func (t *Table) pursue(ctx context.Context, b *batch.Batch, cells []*cell) error
 			searches.add(check, search.Record)
 		}
 		return searches.run(ctx, b)
-	})
-	if err != nil {
-		return err
 	}
-
-	for _, c := range cells {
-		t.recordInquiry(c)
-	}
-	return nil
 }
 
 // recordInquiry gives a cell and the table's notes what the further searches have found.

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"lockcheck/checker/compare/baseline"
-	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/specs"
@@ -39,45 +38,6 @@ func TestCellsOfOtherJobsStateTheirFlags(t *testing.T) {
 	req.Params = map[string]string{"clients": "any"}
 	if got, want := layOut(t, req).Rows[0].ReadingWork.Flags.Omitted, []string{"--clients", "--property"}; !slices.Equal(got, want) {
 		t.Errorf("the job that reads omits %q, want %q", got, want)
-	}
-}
-
-func TestOnlyASafeThatNeedsTheDefaultJobIsMarked(t *testing.T) {
-	for _, c := range []struct {
-		first, second, pause string
-		params               params
-		want                 bool
-	}{
-		{"ttl", "zkqueue", "25s", params{"ttl": "30s"}, true},
-		{"ttl", "zkqueue", "25s", params{"ttl": "30s", "work": "0s"}, false},     // the user gave it
-		{"ttl", "zkqueue", "25s", params{"ttl": "30s", "job-time": "0s"}, false}, // likewise
-		{"ttl-fencing", "ttl", "45s", params{"ttl": "30s"}, false},               // fencing withstands any job
-		{"pg-advisory", "ttl", "45s", params{"ttl": "30s"}, false},               // so does a lock without a lease
-	} {
-		table := decide(t, Request{Protocols: []string{c.first, c.second}, Request: request.Request{Pause: c.pause, Params: c.params}})
-		if err := table.tryLongJobs(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {
-			t.Fatal(err)
-		}
-		if table.Rows[0].NeedsShortJob != c.want || table.Rows[1].NeedsShortJob {
-			t.Errorf("%+v: got %t and %t", c, table.Rows[0].NeedsShortJob, table.Rows[1].NeedsShortJob)
-		}
-	}
-}
-
-// Advice repeats a cell's request, so it would be about a job that the user did not ask for.
-func TestTryingALongJobLeavesTheCellsAsTheyWere(t *testing.T) {
-	table := decide(t, Request{Protocols: []string{"ttl", "zkqueue"}, Request: request.Request{Pause: "25s", Params: map[string]string{"ttl": "30s"}}})
-	ttl := table.rows[0]
-	if err := table.tryLongJobs(t.Context(), batch.New(&table.Suite, batch.Options{})); err != nil {
-		t.Fatal(err)
-	}
-	if !ttl.NeedsShortJob {
-		t.Fatal("no long job was tried")
-	}
-	for _, c := range ttl.faultCells() {
-		if job := c.request.Request.Params[ttl.column.workFlag()]; job != "" {
-			t.Errorf("the cell %s has a job of %s", c.Faults, job)
-		}
 	}
 }
 
@@ -146,33 +106,5 @@ func TestWhenABaselineWatchesAJobThatReads(t *testing.T) {
 	req.Baseline = true
 	if cell := layOut(t, req).Rows[0].ReadingWork; cell != nil {
 		t.Errorf("a model without the table's faults has %+v", cell)
-	}
-}
-
-func TestLongJobOutlastsTheLease(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for declarations, want := range map[string]string{withLease: "2*ttl", withWork: "24h"} {
-		if got := columnOf(t, modelFile(t, "m", declarations)).longJobTime(); got != want {
-			t.Errorf("got %s, want %s", got, want)
-		}
-	}
-}
-
-func TestOnlyASafeBesideAnUnsafeOutranksIt(t *testing.T) {
-	for name, c := range map[string]struct {
-		own   *report.Compared
-		other *cell
-		want  bool
-	}{
-		"another is unsafe":      {safeResult(), cellOf("pause", lostData()), true},
-		"both are safe":          {safeResult(), cellOf("pause", safeResult()), false},
-		"under other faults":     {safeResult(), cellOf("crash", lostData()), false},
-		"it is undecided":        {incompleteResult(), cellOf("pause", lostData()), false},
-		"the fault cannot occur": {inapplicable(safeResult()), cellOf("pause", lostData()), false},
-	} {
-		own := cellOf("pause", c.own)
-		if got := namedTable(Request{}, rowOf("a", own), rowOf("b", c.other)).outranksAnother(own); got != c.want {
-			t.Errorf("%s: got %t", name, got)
-		}
 	}
 }

@@ -3,7 +3,7 @@
 // into the table.
 //
 // A column may be a Go model, whose cells call [verify.CheckModel] instead of a plan. Once all cells
-// have run, inquiry.go runs the further searches that they need, and defaults.go those behind their defaults.
+// have run, inquiry.go runs the further searches that they need.
 // With the sizes of faults or with requirements, choice.go and offers.go add the limits and the settings that people see.
 //
 // A table that is only printed as text, and is no gate, sets Request.HidesDetails. The cache keeps
@@ -68,8 +68,7 @@ type Table struct {
 	durations []string     // the flags of the request that only a timed check uses
 	reduced   []string     // protocols that have a small cluster
 
-	defersDefaults bool     // the choice tries them, and the table does not
-	defaultsNotes  []string // those of Notes that are about the searches behind the defaults
+	shortfallNote string // that of Notes which is about the searches that ran out
 }
 
 // A column is a protocol and what it takes of the request.
@@ -112,8 +111,6 @@ type cell struct {
 	anyLength bool
 	// missesReachable says that a Go model's properties may hold only because it does too little.
 	missesReachable bool
-	// triedDefaults says that its verdict includes the searches behind its defaults.
-	triedDefaults bool
 
 	inquiry verdict.Cell // what is wanted of the result, and what the further searches have decided
 }
@@ -427,7 +424,6 @@ func (t *Table) cell(target *column, params map[string]string, faults string) *c
 		*fault.Size = lengthIn(faults, target, fault.Kind, *fault.Size)
 	}
 	request.SetCell(req, true)
-	req.Trusts |= request.TrustDefaults // until [Table.tryDefaults]
 	req.Quick = len(req.Properties) == 0
 	req.HarmStates = t.extent(target).HarmStates()
 	if !target.hasDurations() {

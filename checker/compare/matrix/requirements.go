@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/availability"
 )
 
 // Requirements returns a suite that checks each protocol against the request's Outage and
@@ -36,36 +37,71 @@ func Requirements(req Request) (*suite.Suite, []string, error) {
 		return nil, nil, err
 	}
 
+	var refusals []error
 	for _, target := range columns {
-		check, err := t.requirementCheck(target)
+		check, refusal, err := t.requirementCheck(target)
 		if err != nil {
 			return nil, nil, err
 		}
+		if refusal != nil {
+			refusals = append(refusals, refusal)
+		}
 		t.Suite.Checks = append(t.Suite.Checks, check)
+	}
+	answersSome := func(check suite.Check) bool { return check.Request.HasRequirements() }
+	if !slices.ContainsFunc(t.Suite.Checks, answersSome) {
+		return nil, nil, refusals[0]
 	}
 	return &t.Suite, t.Notes, nil
 }
 
-// requirementCheck returns the validated check of one protocol for [Requirements].
-func (t *Table) requirementCheck(target *column) (suite.Check, error) {
+// requirementCheck returns the validated check of one protocol for [Requirements]. If the lock cannot have a
+// requirement, refusal says why, and the check has the rest of the request but cannot pass.
+func (t *Table) requirementCheck(target *column) (check suite.Check, refusal, err error) {
 	if target.refusal != nil {
-		return suite.Check{}, target.refusal
+		return check, nil, target.refusal
 	}
-	check := t.check(target, target.params)
+	check = t.check(target, target.params)
 	check.Name = target.Name
 	t.settle(&check)
-	plan, err := verdict.Plan(target.Target, check.Request)
-	if err != nil {
-		return suite.Check{}, fmt.Errorf("%s: %w", target.Name, err)
-	}
 
+	plan, err := verdict.Plan(target.Target, check.Request)
+	for err != nil {
+		named := fmt.Errorf("%s: %w", target.Name, err)
+		unanswerable, isAboutLock := errors.AsType[*availability.UnanswerableError](err)
+		if !isAboutLock {
+			return check, nil, named
+		}
+		refusal = cmp.Or(refusal, named)
+		t.dropRequirement(&check, unanswerable)
+		plan, err = verdict.Plan(target.Target, check.Request)
+	}
 	check.ListedFaults = t.req.Faults != "" && !leavesKindsToModel(t.req.Faults)
 
 	// Gaps concern safety, so they do not count in a request that asks only about availability.
 	if asksAboutSafety(t.req) {
 		check.Uncovered = notModelled(texts(t.gaps(target, plan)))
 	}
-	return check, nil
+	return check, refusal, nil
+}
+
+// dropRequirement turns a requirement that a lock cannot have into a gap of its check.
+func (t *Table) dropRequirement(check *suite.Check, why *availability.UnanswerableError) {
+	req := &check.Request
+	if why.Flag == "outage" {
+		req.Outage, req.OutageKind = "", ""
+	} else {
+		req.MaxFailover = ""
+	}
+	req.SharedFlags = slices.Sorted(maps.Keys(req.Params)) // the requirement may have used them
+	if !req.HasRequirements() && !asksAboutSafety(t.req) && req.Properties == nil {
+		request.SelectImpliedCheck(req)
+		check.WithoutJobTime = true
+	}
+
+	gap := checker.Gap{Kind: checker.GapRequirement, Why: "--" + why.Flag + ": " + why.Error(), Fix: "compare it without --" + why.Flag}
+	req.Gaps = append(slices.Clip(req.Gaps), gap)
+	check.Pending = cmp.Or(check.Pending, gap.String()) // under any expectation
 }
 
 // RequirementsTable returns the table for people, with its Choice. b must have run s, the suite that
@@ -146,20 +182,15 @@ func (t *Table) adopt(checks []report.Compared, asksAboutSafety bool) {
 	// Unless a lock is unsafe even without faults, availability alone needs no row for that.
 	needsCells := asksAboutSafety || t.req.Properties != nil || slices.ContainsFunc(checks, func(c report.Compared) bool { return violatesSafety(c.Report) })
 
-	t.defersDefaults = true
 	t.Suite.Checks = nil
-	for i, r := range t.rows {
+	for _, r := range t.rows {
 		if !needsCells {
 			r.cells, r.Cells = nil, nil
 		}
-		isSettled := !asksAboutSafety || showsSafety(checks[i].Report)
 		for _, c := range r.cells {
 			req := &c.request.Request
 			req.SharedFlags = slices.Sorted(maps.Keys(req.Params)) // a requirement may use them
-			if isSettled {
-				req.Trusts = request.TrustRequest
-				c.triedDefaults = true
-			}
+			c.request.WithoutJobTime = !asksAboutSafety
 			t.Suite.Checks = append(t.Suite.Checks, c.request)
 		}
 	}
@@ -170,14 +201,4 @@ func violatesSafety(r *report.Report) bool {
 	return r != nil && slices.ContainsFunc(r.Result.Violated(), func(property string) bool {
 		return !slices.ContainsFunc(r.Requirements, func(q report.Requirement) bool { return q.Property == property })
 	})
-}
-
-// showsSafety reports whether the check of a report, which may be nil, is SAFE apart from its requirements.
-func showsSafety(r *report.Report) bool {
-	isDecided := r != nil && r.Result.Limit == nil && r.Result.Gaps == nil
-	if !isDecided || violatesSafety(r) {
-		return false
-	}
-	keepsData := func(q checker.PropertyResult) bool { return words.LosesData(q.Name) && q.Decision == checker.Holds }
-	return r.Result.Verdict == checker.Safe || slices.ContainsFunc(r.Result.Properties, keepsData)
 }

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -31,7 +30,7 @@ func TestSingleFaultsChangeNoCell(t *testing.T) {
 		whole := request.Request{Faults: "all", Timed: true, Params: req.Params, Properties: []string{violation.Name}}
 		whole.First = true
 		p := plantest.Must(plantest.Library(req.Protocols[0]).Plan(whole))
-		if r := plantest.Must(verdict.Search(t.Context(), p)); !r.Result.Violates(violation.Name) {
+		if r := plantest.Must(plantest.Verdict(t.Context(), p)); !r.Result.Violates(violation.Name) {
 			t.Errorf("%s %v: only the cell violates %s", req.Protocols[0], req.Params, violation.Name)
 		}
 	}

@@ -112,7 +112,7 @@ func (t *Table) readingFaults(r *row, reading *cell, was baseline.Check) string 
 	var survived, modelled []string
 	survivesAll := false
 	for _, c := range r.faultCells() {
-		isSafe := c.result.Report != nil && c.result.Report.Result.WithoutGaps().Verdict == checker.Safe
+		isSafe := c.result.Report != nil && c.result.Report.Result.SearchedVerdict() == checker.Safe
 		survivesAll = survivesAll || isSafe && c.flag == reading.widestFaults
 		if r.singleFault(c) == "" {
 			continue
@@ -156,7 +156,9 @@ func (t *Table) checkOverlaps(ctx context.Context, b *batch.Batch) error {
 		check.Request.Quick = false
 		check.Request.Strict = false
 		check.Request.Unsettled = nil
-		check.Request.Trusts = request.TrustRequest
+		check.Request.Gaps = nil
+		check.Request.SharedFlags = slices.Sorted(maps.Keys(params)) // the cells use them
+		check.WithoutJobTime = true
 		if _, err := verdict.Plan(r.column.Target, check.Request); err != nil {
 			continue
 		}

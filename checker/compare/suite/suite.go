@@ -52,6 +52,7 @@ type Check struct {
 	Subsets      int
 	ListedFaults bool   // the user named its faults, so each of them must occur
 	Uncovered    string // see [report.Compared]
+	Pending      string // likewise
 
 	// FailOn lists the kinds of caveat with which a SAFE counts as undecided.
 	FailOn []report.CaveatKind
@@ -60,6 +61,9 @@ type Check struct {
 
 	Expect           Value     // as [report.WantedBy] takes it
 	ExpectProperties []Setting // what is expected of single properties
+
+	// WithoutJobTime says that the check only supports a table, and does not ask how long the job may take.
+	WithoutJobTime bool
 }
 
 // A GoModel checks a model that is written in Go, whatever the type of its state.

@@ -15,6 +15,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 
@@ -87,7 +88,7 @@ func (p product) explore(t *testing.T, kind locksim.Fault, durations ...time.Dur
 // since a model covers more timings.
 func compare(t *testing.T, p *plan.Plan, v *locksim.Violation) {
 	t.Helper()
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	noError(t, err)
 	t.Logf("%-17s timed: %-5t  model: %-6s  code violates: %t", p.Request.Properties[0], p.Request.Timed, r.Result.Verdict, v != nil)
 	if v != nil && r.Result.Verdict != checker.Unsafe {

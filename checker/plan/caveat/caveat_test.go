@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
@@ -159,6 +158,6 @@ func TestClientThatHasNotStoppedInTheLockIsNoFalseAlarm(t *testing.T) {
 }
 
 func TestTitleOfAModifiedProductStatesNoParameter(t *testing.T) {
-	r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Library("python-etcd3"), "faults=none renewal=checked")))
+	r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Library("python-etcd3"), "faults=none renewal=checked")))
 	plantest.Equal(t, "title", r.Model.Title, "python-etcd3 Lock, modified")
 }

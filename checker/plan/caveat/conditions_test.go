@@ -27,7 +27,7 @@ func checkLibrary(t *testing.T, name string, req request.Request) *report.Report
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), plan)
+	r, err := plantest.Check(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +136,7 @@ func TestUntimedCheckOfAUsersModelHasItsUntimedCondition(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := verdict.Check(t.Context(), plan)
+		r, err := plantest.Check(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,6 @@ import (
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/describe"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
@@ -91,7 +90,7 @@ func TestDefaultDurationsAreThoseWithoutASource(t *testing.T) {
 		{specs.Entry{Durations: map[string]string{"work": "ttl/2"}}, "pause=1s ttl=5s drift=1%", ""},
 	} {
 		got := ""
-		for _, x := range plantest.Must(verdict.Check(t.Context(), plantest.Plan(listed(c.Entry, timed), c.words))).CaveatList.Of(report.CaveatAssumed) {
+		for _, x := range plantest.Must(plantest.Check(t.Context(), plantest.Plan(listed(c.Entry, timed), c.words))).CaveatList.Of(report.CaveatAssumed) {
 			got += x.Brief
 		}
 		plantest.Equal(t, c.words, got, c.want)
@@ -104,7 +103,7 @@ func TestWorkIsNotCalledInstantIfAnotherDurationBoundsTheJob(t *testing.T) {
 	m := listed(specs.Entry{}, timed,
 		"--! duration DRIFT", "--! duration HOLD 1s \"the job\" role work\n--! duration DRIFT",
 		"WORK + MAX_PAUSE", "WORK + HOLD + MAX_PAUSE")
-	r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(m, "pause=1s ttl=5s drift=1% hold=2s")))
+	r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(m, "pause=1s ttl=5s drift=1% hold=2s")))
 	plantest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "the client's other steps take no time (--work)")
 }
 
@@ -229,7 +228,7 @@ func TestInterruptedSearchForMistakesIsAWarning(t *testing.T) {
 func TestRunTimeErrorBehindFiguresNamesItsLine(t *testing.T) {
 	for body, want := range map[string]bool{"down[c] := 1 / (down[c] ? 0 : 1) = 1;": true, `assert !down[c] "up";`: false, "": false} {
 		p, figures := plantest.Plan(edited(small, "down[c] := false;", body), "faults=crash"), &report.Report{}
-		got := caveat.AddRunTimeError(&subject.Config{File: "m.murphi"}, figures, plantest.Must(verdict.Check(t.Context(), p)).Result)
+		got := caveat.AddRunTimeError(&subject.Config{File: "m.murphi"}, figures, plantest.Must(plantest.Check(t.Context(), p)).Result)
 		if got != want || strings.Contains(fmt.Sprint(figures.Caveats), "(line 16)") != want {
 			t.Errorf("%s: got %t with %q", body, got, figures.Caveats)
 		}
@@ -265,7 +264,7 @@ func TestVacuityCountsOnlyWhatCouldHappen(t *testing.T) {
 
 func TestIgnoredSettingIsNotShownBesideACounterexample(t *testing.T) {
 	for invariant, want := range map[string]bool{"down[c] -> exists d: client do down[d] end": true, "!down[c]": false} {
-		r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(edited(small, "down[c] -> exists d: client do down[d] end", invariant), "faults=crash spare=true")))
+		r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(edited(small, "down[c] -> exists d: client do down[d] end", invariant), "faults=crash spare=true")))
 		if len(r.CaveatList.Of(report.CaveatIgnored)) != 1 || strings.Contains(fmt.Sprint(r.Caveats), "no effect") != want {
 			t.Errorf("%v: %q of %q", r.Result.Verdict, r.Caveats, r.CaveatList)
 		}

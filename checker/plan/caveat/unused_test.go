@@ -13,7 +13,7 @@ import (
 // firstFix returns what the first gap of a check advises, or "".
 func firstFix(t *testing.T, p *plan.Plan) string {
 	t.Helper()
-	gaps := plantest.Must(verdict.Check(t.Context(), p)).Result.Gaps
+	gaps := plantest.Must(plantest.Check(t.Context(), p)).Result.Gaps
 	if gaps == nil {
 		return ""
 	}

@@ -93,7 +93,7 @@ func TestSmallJumpIsTestedOnlyIfALargeOneCanFire(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Check(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -32,7 +31,7 @@ func TestUndecidedOverrunChangesNoAssumption(t *testing.T) {
 
 	// The search with overrunning work has only two clients, which says nothing about more.
 	p := plantest.Plan(plantest.Library("ttl"), "guard=reject-lower faults=crash clients=any")
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if r.Result.Proof == nil || !strings.Contains(strings.Join(r.Caveats, " "), inLease) {
 		t.Errorf("for any number of clients: %q", r.Caveats)
 	}

@@ -79,12 +79,23 @@ func (q requirement) validate(c *subject.Config) error {
 	_, err = q.setup(c)
 	switch {
 	case errors.Is(err, errNeverRenews):
-		return fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)
+		return &UnanswerableError{q.flag, fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)}
 	case errors.Is(err, errNoLoops):
-		return fmt.Errorf("%w; the products with such a model are %s", err, covered)
+		return &UnanswerableError{q.flag, fmt.Errorf("%w; the products with such a model are %s", err, covered)}
+	case err != nil:
+		return &UnanswerableError{q.flag, err}
 	}
-	return err
+	return nil
 }
+
+// An UnanswerableError says that a requirement is valid, but that no model decides it for this lock.
+type UnanswerableError struct {
+	Flag   string // "outage" or "max-failover"
+	Reason error
+}
+
+func (e *UnanswerableError) Error() string { return e.Reason.Error() }
+func (e *UnanswerableError) Unwrap() error { return e.Reason }
 
 // setup returns the loop model that decides the requirement, configured with the lock's settings.
 func (q requirement) setup(c *subject.Config) (setup, error) {

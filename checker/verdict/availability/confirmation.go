@@ -128,7 +128,8 @@ func (c Confirmation) scope() (clauses []string) {
 		return nil
 	}
 	if own := c.takeover.Own; own != nil {
-		clauses = append(clauses, "a crashed client stops its own steps until it restarts, and those are "+phrase.And(own))
+		clauses = append(clauses, "a crashed client stops its own steps until it restarts, and those are "+phrase.And(own)+
+			"; label one `line S2` if it goes on without its client")
 	}
 	return append(clauses,
 		"no second fault delays a takeover, and the new holder keeps the lock long enough to work",

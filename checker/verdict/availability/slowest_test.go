@@ -20,7 +20,7 @@ import (
 )
 
 func checkTakeover(ctx context.Context, target *plan.Target, limit string) (*report.Report, error) {
-	return verdict.Check(ctx, plantest.Plan(target, "max-failover="+limit))
+	return plantest.Check(ctx, plantest.Plan(target, "max-failover="+limit))
 }
 
 func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
@@ -37,7 +37,7 @@ func TestMissedTakeoverShowsTheModelsRun(t *testing.T) {
 		// An added invariant changes the checksum of the plan, but not that of the shown run.
 		req := request.Request{MaxFailover: c.limit, Faults: "none", Invariants: []string{"newest <= version"}}
 		plan := plantest.Must(verdict.Plan(plantest.Heartbeat(c.edits...), req))
-		r := plantest.Must(verdict.Check(t.Context(), plan))
+		r := plantest.Must(plantest.Check(t.Context(), plan))
 		violation := r.Violation()
 		var rules []string
 		for _, step := range violation.Trace.Steps {
@@ -78,7 +78,7 @@ func TestSlowestRunLeavesTimeForAStepBack(t *testing.T) {
 		"max-failover=34.999s":               "unsafe",
 		"max-failover=35s":                   "safe",
 	} {
-		r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(target, "guard=fencing "+flags)))
+		r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(target, "guard=fencing "+flags)))
 		plantest.Equal(t, flags, r.Requirements[0].Verdict, want)
 
 		if want == "unsafe" {

@@ -21,12 +21,6 @@ import (
 // Result returns the full report of a result of [report.Decide], and
 // never changes its verdict.
 func Result(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Report {
-	if res.Gaps != nil { // the caveats and conditions are those of what the searches have shown
-		r := Result(ctx, p, res.WithoutGaps())
-		r.Result = report.WithGaps(r.Result, res.Gaps...)
-		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, alsoSafe) })
-		return r
-	}
 	if res.Varied != nil {
 		r := reportOf(ctx, p.Searcher(res), res)
 		noteVariation(r)
@@ -50,6 +44,14 @@ func Result(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Repo
 	r := reportOf(ctx, p, res)
 	noteDurations(p, r)
 	return r
+}
+
+// AddGaps adds gaps to a report. Its caveats and conditions stay those of what the searches have shown.
+func AddGaps(r *report.Report, gaps []checker.Gap) {
+	r.Result = report.WithGaps(r.Result, gaps...)
+	if r.Result.Gaps != nil {
+		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, alsoSafe) })
+	}
 }
 
 const quickCheckUnfinished = "a quick check with the durations did not finish; --timing bounded decides it"

@@ -35,7 +35,7 @@ func BenchmarkPitfalls(b *testing.B) {
 			for b.Loop() {
 				start := time.Now()
 				p := plantest.Must(verdict.Plan(plan.FromText("mine.murphi", c.text), c.req))
-				r := plantest.Must(verdict.Check(b.Context(), p))
+				r := plantest.Must(plantest.Check(b.Context(), p))
 				if err := advice.Complete(b.Context(), p, r, advice.Details{Repairs: true}); err != nil || r.Result.Verdict != checker.Safe {
 					b.Fatal(r.Result.Verdict, err)
 				}

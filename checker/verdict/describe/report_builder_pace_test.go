@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -37,7 +38,7 @@ func TestTieIsNamedOnlyIfNoTimesAvoidIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Check(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -31,7 +31,7 @@ func checkLibrary(t testing.TB, name string, options ...verify.Option) (*plan.Pl
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,8 +21,9 @@ const NoFault = "none"
 type Query struct {
 	Change plan.Change // of each search, beside its faults
 	Effort plan.Effort
-	// Wanted are the properties whose violation decides the query. Nil stands for all that a search checks.
-	Wanted []string
+	// Wants says whether a violation decides the query. Nil stands for the properties that a search selects,
+	// which excludes its assertions.
+	Wants func(answer plan.Answer, property string) bool
 	// Every continues until each of the change's Properties is violated, and not only one.
 	Every bool
 	// Sets replaces the check's [Sets], unless it is nil.
@@ -105,7 +106,7 @@ func Search(ctx context.Context, whole *plan.Plan, q Query) (Outcome, error) {
 		isDiscounted := isFound && q.Counts != nil && !q.Counts(answer) // a longer run may count
 		decides := false
 		if isFound && !isDiscounted {
-			decides = slices.ContainsFunc(found.keep(whole, answer, faults), q.wants(answer.Plan))
+			decides = slices.ContainsFunc(found.keep(whole, answer, faults), q.wants(answer))
 		}
 		if decides {
 			found.Deciding, found.Change = answer, change
@@ -148,10 +149,13 @@ func (o *Outcome) keep(whole *plan.Plan, answer plan.Answer, faults string) (kep
 	return kept
 }
 
-// wants returns the test for the properties that decide the query in a search. An assertion never does.
-func (q *Query) wants(searched *plan.Plan) func(property string) bool {
+// wants returns the test for the properties that decide the query in a search.
+func (q *Query) wants(answer plan.Answer) func(property string) bool {
 	return func(property string) bool {
-		return slices.Contains(searched.Properties, property) && (q.Wanted == nil || slices.Contains(q.Wanted, property))
+		if q.Wants != nil {
+			return q.Wants(answer, property)
+		}
+		return slices.Contains(answer.Plan.Properties, property)
 	}
 }
 

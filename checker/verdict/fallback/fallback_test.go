@@ -56,7 +56,7 @@ func TestSearchGoesOnUntilItsQueryIsDecided(t *testing.T) {
 	both := plan.Change{Properties: []string{"first", "second"}}
 	for want, q := range map[string]fallback.Query{
 		`first by pause; decided by "pause"; clear: [none]`:                        {},
-		`first by pause, second by crash; decided by "crash"; clear: [none pause]`: {Wanted: []string{"second"}},
+		`first by pause, second by crash; decided by "crash"; clear: [none pause]`: {Wants: wantsSecond},
 		`first by pause, second by crash; decided by "crash"; clear: [none]`:       {Change: both, Every: true},
 		`; decided by ""; clear: [none delay]`:                                     {Counts: never},
 	} {
@@ -73,7 +73,7 @@ func TestFaultThatIsClearIsNotTriedOnceMore(t *testing.T) {
 }
 
 func TestOnlyTheFirstRunOfAPropertyIsKept(t *testing.T) {
-	q := fallback.Query{Wanted: []string{"second"}, Sets: []string{"pause", "pause,delay"}}
+	q := fallback.Query{Wants: wantsSecond, Sets: []string{"pause", "pause,delay"}}
 	found := plantest.Must(fallback.Search(t.Context(), planOf("faults=all"), q))
 	plantest.Equal(t, "the outcome", summary(found), `first by pause; decided by ""; clear: [pause pause,delay]`)
 }
@@ -107,3 +107,5 @@ func TestOnlyALimitOfTheUserEndsTheSearches(t *testing.T) {
 		}
 	}
 }
+
+func wantsSecond(_ plan.Answer, property string) bool { return property == "second" }

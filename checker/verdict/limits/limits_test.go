@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 )
 
@@ -149,7 +148,7 @@ func TestMargin(t *testing.T) {
 		{"pause=1", []string{"work=10s"}, "[pause  0s  false]"},
 	} {
 		p := planFor(lease, c.faults, c.params...)
-		r, err := verdict.Search(t.Context(), p)
+		r, err := plantest.Verdict(t.Context(), p)
 		if err == nil {
 			err = advice.AddMargin(t.Context(), p, r)
 		}
@@ -163,7 +162,7 @@ func TestMargin(t *testing.T) {
 
 func TestLimitsBesideAVerdict(t *testing.T) {
 	complete := func(p *plan.Plan) *report.Report {
-		r, err := verdict.Search(t.Context(), p)
+		r, err := plantest.Verdict(t.Context(), p)
 		if err == nil {
 			err = advice.Complete(t.Context(), p, r, advice.Details{Repairs: true})
 		}

@@ -26,7 +26,7 @@ func TestLongJobBeyondItsBudgetChangesNothing(t *testing.T) {
 	request := request.Request{Timed: true}
 	request.MaxDepth = new(100_000_000)
 	plan := plantest.Must(verdict.Plan(plantest.Text(fastHeartbeat), request))
-	result := plantest.Must(verdict.Check(t.Context(), plan)).Result
+	result := plantest.Must(plantest.Check(t.Context(), plan)).Result
 	if result.Verdict != checker.Safe {
 		t.Errorf("got %v with the limit %+v", result.Verdict, result.Limit)
 	}

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 )
 
@@ -23,7 +22,7 @@ func TestFaultThatIsEnoughForAnUntimedViolation(t *testing.T) {
 		target := only(c.kind, "    holds(c) ==> begin undefine owner; end;", "(TIMED | phase[c] = paused | phase[c] = delayed | phase[c] = cut_off) & holds(c) ==> begin undefine owner; end;",
 			"type client:", "const TIMED: false;  --! timing\ntype client:")
 		p := plantest.Plan(target, "faults="+c.kind+"=1 "+c.words)
-		r := plantest.Must(verdict.Check(t.Context(), p))
+		r := plantest.Must(plantest.Check(t.Context(), p))
 		if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil {
 			t.Fatal(err)
 		}
@@ -50,7 +49,7 @@ func TestMarginIsThatOfAJumpOnlyIfNoPauseIsToBlame(t *testing.T) {
 
 // Package availability finds these figures of the guide with an Oracle.
 func TestOracleFindsTheLeastValueForEitherAnswer(t *testing.T) {
-	r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Library("k8s"), "max-failover=30s")))
+	r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Library("k8s"), "max-failover=30s")))
 	a := r.Requirements[0].Availability
 	equal(t, "outages", figures(a.Failing, a.Hanging, a.Silent), "[outage 7.999s..8s; hang 9.999s..10s; silent ..0s;]")
 	equal(t, "takeover", []any{a.Shortest, a.Longest, a.Shortenings[0].Option}, "[13s 23.8s leader-elect-lease-duration]")

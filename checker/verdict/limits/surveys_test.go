@@ -12,7 +12,6 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -184,7 +183,7 @@ func TestThresholdThatIsScannedReportsItsFirstFlip(t *testing.T) {
 
 func TestMarginNeedsATimedVerdictAndAKnownDirection(t *testing.T) {
 	margin := func(p *plan.Plan) *report.Report {
-		r := plantest.Must(verdict.Search(t.Context(), p))
+		r := plantest.Must(plantest.Verdict(t.Context(), p))
 		if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true}); err != nil {
 			t.Fatal(err)
 		}
@@ -213,7 +212,7 @@ func TestMarginNeedsATimedVerdictAndAKnownDirection(t *testing.T) {
 
 func marginOf(t *testing.T, p *plan.Plan) *report.Margin {
 	t.Helper()
-	r := plantest.Must(verdict.Search(t.Context(), p))
+	r := plantest.Must(plantest.Verdict(t.Context(), p))
 	if err := advice.AddMargin(t.Context(), p, r); err != nil || r.Margin == nil {
 		t.Fatal(err, r.Margin)
 	}
@@ -303,7 +302,7 @@ func TestWhichResultsGetTheLimitOfOnePause(t *testing.T) {
 		"a user's model":       {plantest.Plan(only("pause"), "faults=pause"), "4s"}, // from its timed result
 		"freezes that add up":  {planFor(only("pause", "fault pause", "fault freeze"), "freeze", "work=9.99s"), ""},
 	} {
-		r, got := plantest.Must(verdict.Search(t.Context(), c.plan)), ""
+		r, got := plantest.Must(plantest.Verdict(t.Context(), c.plan)), ""
 		if err := advice.Complete(t.Context(), c.plan, r, advice.Details{Repairs: true}); err != nil {
 			t.Fatal(name, err)
 		}
@@ -319,7 +318,7 @@ func TestMarginNamesTheLimitThatStoppedIt(t *testing.T) {
 	target, stopped := only("pause"), 0
 	for states := 2; states < 40; states += 3 {
 		p := planFor(target, "pause=3", fmt.Sprint("max-pause=5s max-states=", states))
-		r := plantest.Must(verdict.Search(t.Context(), p))
+		r := plantest.Must(plantest.Verdict(t.Context(), p))
 		if err := advice.AddMargin(t.Context(), p, r); err != nil {
 			t.Fatal(err)
 		}

@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -15,7 +14,7 @@ import (
 
 func checkEdited(t *testing.T, e edit, flags string) *report.Report {
 	t.Helper()
-	return plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Heartbeat(e...), "guard=fencing max-failover=60s "+flags)))
+	return plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Heartbeat(e...), "guard=fencing max-failover=60s "+flags)))
 }
 
 // takeoverOf returns the verdict on the takeover, with its time or its gap.
@@ -265,7 +264,7 @@ func TestTakeoverInTimeStatesItsScope(t *testing.T) {
 	for _, condition := range checkEdited(t, keepsAlive("line C2", "true"), "").OtherConditions {
 		stated += condition.Text + "\n"
 	}
-	for _, want := range []string{"those are Acquire, Heartbeat, Work, Write, Unlist, Release and Leave\n", "no second fault", "keeps the lock long enough", "only the next takeover"} {
+	for _, want := range []string{"those are Acquire, Heartbeat, Work, Write, KeepAlive, Unlist, Release and Leave; label one `line S2`", "no second fault", "keeps the lock long enough", "only the next takeover"} {
 		if !strings.Contains(stated, want) {
 			t.Errorf("the conditions lack %q:\n%s", want, stated)
 		}
@@ -367,7 +366,7 @@ func TestUndecidedTakeoverNamesItsRule(t *testing.T) {
 
 func TestModelWithoutTimersIsAskedForThem(t *testing.T) {
 	p := plantest.Plan(plantest.Text(specs.Starter), "faults=crash max-failover=60s")
-	got := takeoverOf(plantest.Must(verdict.Check(t.Context(), p)))
+	got := takeoverOf(plantest.Must(plantest.Check(t.Context(), p)))
 	if !strings.HasPrefix(got, "incomplete the model has no timers") {
 		t.Errorf("got %s", got)
 	}

@@ -17,7 +17,7 @@ func TestLateTakeoverShowsTheModelsOwnRun(t *testing.T) {
 		"three clients race":      claims("!crashed[c]"),
 	} {
 		plan := plantest.Plan(plantest.Heartbeat(e...), "guard=fencing max-failover=40s")
-		r := plantest.Must(verdict.Check(t.Context(), plan))
+		r := plantest.Must(plantest.Check(t.Context(), plan))
 		violation := r.Violation()
 		if violation == nil || violation.Trace == nil || r.Model.File != "m.murphi" {
 			t.Fatalf("%s: the takeover has no run", name)

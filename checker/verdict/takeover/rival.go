@@ -163,7 +163,7 @@ func (r *Rival) Within(wait time.Duration) Takeover {
 
 	hurried := r.taken(res, hurries)
 	return Takeover{
-		Own:            describeSteps(r.ownSteps(res), step.name),
+		Own:            describeSteps(r.ownSteps(), step.name),
 		Hurried:        describeSteps(hurried, step.name),
 		HurriedRequest: slices.ContainsFunc(hurried, func(s step) bool { return s.requests }),
 		Slack:          r.slack,
@@ -215,11 +215,11 @@ func (r *Rival) taken(res *checker.Result, why purpose) (steps []step) {
 	return steps
 }
 
-// ownSteps returns the steps that a search has taken for a client's own. One that never fired was not
-// stopped either, because a client may restart at any time.
-func (r *Rival) ownSteps(res *checker.Result) (steps []step) {
+// ownSteps returns the steps that a search takes for a client's own. That includes one which has never fired,
+// because it may be possible only while its client is down, as the renewals of a process that outlives it are.
+func (r *Rival) ownSteps() (steps []step) {
 	for _, s := range r.observer.steps {
-		if s.owner == byClient && hasFired(res, s.Title) {
+		if s.owner == byClient && s.Ann.Fault == nil {
 			steps = append(steps, s)
 		}
 	}

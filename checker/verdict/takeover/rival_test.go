@@ -9,7 +9,6 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -225,7 +224,7 @@ func TestTakeoverByARival(t *testing.T) {
 			if i >= 16 {
 				effort.SkipBelow(t, effort.Standard)
 			}
-			r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Heartbeat(c.edit...), "guard=fencing max-failover=40s")))
+			r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Heartbeat(c.edit...), "guard=fencing max-failover=40s")))
 			required := r.Requirements[0]
 			got := required.Availability.Longest + report.GapText(r.Result.Gaps)
 			if r.Result.Verdict != c.verdict || required.Verdict != c.verdict || !strings.Contains(got, c.says) {
@@ -240,7 +239,7 @@ func TestSparePermitIsNoTakeover(t *testing.T) {
 	text := string(plantest.Must(fs.ReadFile(specs.Files(), "semaphore.murphi")))
 	for _, expiry := range []string{"inf)", "TTL]"} {
 		copied := plantest.Text(text, "[TTL/(1 + DRIFT), inf)", "[TTL/(1 + DRIFT), "+expiry)
-		r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(copied, "max-failover=1s")))
+		r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(copied, "max-failover=1s")))
 		if r.Result.Verdict == checker.Safe {
 			t.Errorf("with an expiry until %s: %s", expiry, r.Requirements[0])
 		}
@@ -253,7 +252,7 @@ func TestVictimInAQueueIsNoFinding(t *testing.T) {
 		onGrant("undefine first;"), onReset("if !isundefined(first) & first = c then undefine first; end;"),
 		rules(`rule "Queue"  --! role deferred
 			runs(c, idle) & isundefined(first) & !isundefined(holder) ==> begin first := c; end;`))
-	r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Heartbeat(queues...), "guard=fencing max-failover=40s")))
+	r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Heartbeat(queues...), "guard=fencing max-failover=40s")))
 	if r.Result.Verdict == checker.Unsafe {
 		t.Error(r.Requirements[0])
 	}
@@ -270,7 +269,7 @@ func TestExpiryAsInTheLibrary(t *testing.T) {
 		{"expire,as-library", "3 * TTL", checker.Unsafe},
 	} {
 		m := plantest.Heartbeat("role expire delay [TTL - SKEW, TTL + SKEW]", "role "+c.role+" delay ["+c.earliest+", inf)")
-		r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(m, "guard=fencing max-failover=40s")))
+		r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(m, "guard=fencing max-failover=40s")))
 		if r.Result.Verdict != c.want {
 			t.Errorf("%+v: got %v", c, r.Result.Verdict)
 		}
@@ -281,7 +280,7 @@ func TestExpiryAsInTheLibrary(t *testing.T) {
 func TestLibraryKeepsItsDeclaredTakeover(t *testing.T) {
 	for _, name := range []string{"ttl", "semaphore"} {
 		for limit, want := range map[string]string{"20s": "safe 20s", "19.999s": "unsafe 20s", "1m": "safe 20s"} {
-			r := plantest.Must(verdict.Check(t.Context(), plantest.Plan(plantest.Library(name), "ttl=20s max-failover="+limit)))
+			r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(plantest.Library(name), "ttl=20s max-failover="+limit)))
 			plantest.Equal(t, name+" within "+limit, r.Result.Verdict.String()+" "+r.Requirements[0].Availability.Longest, want)
 		}
 	}
@@ -290,6 +289,6 @@ func TestLibraryKeepsItsDeclaredTakeover(t *testing.T) {
 func BenchmarkTakeoverOfTheStarter(b *testing.B) {
 	for b.Loop() {
 		target := plan.FromText("m.murphi", specs.HeartbeatStarter)
-		plantest.Must(verdict.Check(b.Context(), plantest.Plan(target, "guard=fencing max-failover=40s")))
+		plantest.Must(plantest.Check(b.Context(), plantest.Plan(target, "guard=fencing max-failover=40s")))
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -136,7 +135,7 @@ func TestSlowestTakeover(t *testing.T) {
 				effort.SkipBelow(t, effort.Standard)
 			}
 			plan := plantest.Plan(plantest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
-			r := plantest.Must(verdict.Check(t.Context(), plan))
+			r := plantest.Must(plantest.Check(t.Context(), plan))
 			verdict := checker.Safe
 			switch {
 			case c.want == late:

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -65,7 +64,7 @@ func TestCrashThatLeavesTheLockStuck(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			effort.SkipBelow(t, c.level)
 			plan := plantest.Plan(plantest.Heartbeat(c.edits...), "guard=fencing max-failover=40s "+c.flags)
-			required := plantest.Must(verdict.Check(t.Context(), plan)).Requirements[0]
+			required := plantest.Must(plantest.Check(t.Context(), plan)).Requirements[0]
 			isMissed := required.Verdict == checker.Unsafe
 			if isMissed != strings.HasPrefix(c.want, "more than") || !strings.Contains(required.Figure, c.want) {
 				t.Errorf("got %v: %s\nwant %q", required.Verdict, required.Figure, c.want)

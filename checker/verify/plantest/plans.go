@@ -35,9 +35,39 @@ func PlanWith(model string, options ...verify.Option) *plan.Plan {
 	return Must(verdict.Plan(target, verify.NewRequest(options...)))
 }
 
+// Check returns the report of a plan's verdict.
+func Check(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+	final, err := verdict.Check(ctx, p, verdict.Question{})
+	return final.Report(), err
+}
+
+// Verdict is [Check] for a test that reads only the result.
+func Verdict(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+	final, err := verdict.Check(ctx, p, verdict.Question{OnlyVerdict: true})
+	return final.Report(), err
+}
+
+// Try returns the report of a plan's own searches, which have no gaps and do not look behind its defaults.
+func Try(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+	return try(ctx, p, verdict.WorstHarm)
+}
+
+// TryOnly is [Try] for a test that reads only the result.
+func TryOnly(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+	return try(ctx, p, verdict.FirstHarm)
+}
+
+func try(ctx context.Context, p *plan.Plan, extent verdict.Extent) (*report.Report, error) {
+	trial, err := verdict.Try(ctx, p, p.Request.Limits, extent)
+	if err != nil {
+		return nil, err
+	}
+	return trial.Describe(ctx), nil
+}
+
 // CheckWith returns the verdict of [PlanWith].
 func CheckWith(t *testing.T, model string, options ...verify.Option) *report.Report {
-	return Must(verdict.Check(t.Context(), PlanWith(model, options...)))
+	return Must(Check(t.Context(), PlanWith(model, options...)))
 }
 
 // Flags returns the option for flags as a user types them, each with a value: "--faults crash --ttl 5s".
@@ -93,7 +123,7 @@ func (e Engine) Run(_ context.Context, p *plan.Plan, s plan.Settings) (*checker.
 // Says wants each text among the verdict, caveats and notes of a [Plan], or with a leading "!" wants it absent.
 func Says(t *testing.T, target *plan.Target, words string, wanted ...string) {
 	t.Helper()
-	r := Must(verdict.Check(t.Context(), Plan(target, words)))
+	r := Must(Check(t.Context(), Plan(target, words)))
 	got := fmt.Sprintf("(%v) mark(%s) %q %q %q", r.Result.Verdict, r.Qualifier, r.CaveatList, r.Notes, r.Assumptions)
 	got = strings.ReplaceAll(got, `\"`, `"`)
 	for _, want := range wanted {

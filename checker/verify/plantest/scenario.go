@@ -2,6 +2,7 @@ package plantest
 
 import (
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -14,7 +15,7 @@ import (
 
 // A Scenario is a real plan of a tiny lock, whose searches play a [Script].
 type Scenario struct {
-	// The arguments of [verdict.Reach], which a test may change.
+	// What the check gets, which a test may change.
 	Plan     *plan.Plan
 	Settings plan.Settings
 	Extent   verdict.Extent
@@ -22,9 +23,11 @@ type Scenario struct {
 	Received map[string]plan.Settings // by the last search of each name
 	Goals    [][]string               // of each proof
 
-	t        *testing.T
-	script   Script
-	searches []string
+	t            *testing.T
+	script       Script
+	searches     []string
+	needsVerdict bool     // otherwise it is only tried, and has no gaps
+	tries        []string // the defaults whose searches are in the script, or "all"
 
 	// The searches with the numbers from cutFrom to cutTo end at the limit cutBy. The first has number 1.
 	cutFrom, cutTo int
@@ -33,12 +36,13 @@ type Scenario struct {
 
 // NewScenario plans the check that some words describe, such as "any-clients max-states=700". The methods
 // setModel, setRequest and adjust list them. Without any, the check is untimed, has two clients and a crash,
-// needs no durations, and trusts its defaults.
+// needs no durations, and asks for no verdict. Its model refuses the searches behind
+// the defaults that it does not try.
 func NewScenario(t *testing.T, words string, script Script) *Scenario {
 	t.Helper()
 	s := &Scenario{Extent: verdict.WorstHarm, Received: map[string]plan.Settings{}, t: t, script: maps.Clone(script)}
 	lock := &scriptedLock{AsksIfTimed: true, clients: 2, script: script}
-	req := request.Request{Faults: "crash", Params: map[string]string{}, Trusts: request.TrustDefaults}
+	req := request.Request{Faults: "crash", Params: map[string]string{}}
 
 	unknown := map[string]bool{}
 	for word := range strings.FieldsSeq(words) {
@@ -64,9 +68,36 @@ func NewScenario(t *testing.T, words string, script Script) *Scenario {
 	return s
 }
 
-// Reach returns the scenario's verdict.
+// Reach returns the result of the scenario's check.
 func (s *Scenario) Reach() (*checker.Result, error) {
-	return verdict.Reach(s.Context(), s.Plan, s.Settings, s.Extent)
+	if !s.needsVerdict {
+		trial, err := verdict.Try(s.Context(), s.Plan, s.Settings.Limits, s.Extent)
+		return trial.Result, err
+	}
+	s.Plan.Request.Limits = s.Settings.Limits
+	question := verdict.Question{OnlyVerdict: s.Extent == verdict.FirstHarm, WithoutJobTime: !s.isTried("job-time")}
+	final, err := verdict.Check(s.Context(), s.Plan, question)
+	if err != nil {
+		return nil, err
+	}
+	return final.Report().Result, nil
+}
+
+func (s *Scenario) isTried(name string) bool {
+	return slices.Contains(s.tries, name) || slices.Contains(s.tries, "all")
+}
+
+// refuses reports whether a search is behind a default that the scenario does not try.
+func (s *Scenario) refuses(search string, settings plan.Settings) bool {
+	switch isBehindDefault := settings.MaxZonesOfState > 0; {
+	case !isBehindDefault:
+		return false
+	case strings.Contains(search, "stuck"):
+		return !s.isTried("properties") || strings.Contains(search, "third client") && !s.isTried("clients")
+	case strings.HasPrefix(search, "reads") && !s.Plan.Reads():
+		return !s.isTried("workload")
+	}
+	return !s.isTried("clients")
 }
 
 // Searches lists those that have run, with their limits on states: "own, timed@20000".
@@ -91,13 +122,6 @@ func setRequest(req *request.Request, name, value string) bool {
 		req.MustKeepData = true
 	case "doubted":
 		req.Gaps = []checker.Gap{{Kind: checker.GapConfig}}
-	case "trusts-all":
-		req.Trusts = request.TrustRequest
-	case "tries": // the search behind a default
-		req.Trusts &^= map[string]request.Trust{
-			"all": request.TrustDefaults, "clients": request.TrustClients, "workload": request.TrustWorkload,
-			"properties": request.TrustProperties, "job-time": request.TrustJobTime,
-		}[value]
 	default:
 		return false
 	}
@@ -109,6 +133,11 @@ func (s *Scenario) adjust(name, value string) bool {
 	req, settings := &s.Plan.Request, &s.Settings
 	number, _ := strconv.ParseInt(value, 10, 64)
 	switch name {
+	case "verdict":
+		s.needsVerdict = true
+	case "tries": // the search behind a default
+		s.tries = append(s.tries, value)
+		s.needsVerdict = true
 	case "first-harm":
 		s.Extent = verdict.FirstHarm
 	case "quick":

@@ -58,6 +58,7 @@ func (s *Scenario) nameOf(p *plan.Plan, settings plan.Settings) string {
 	seeksStuckLock := own.Request.Timed && slices.Equal(p.Request.Properties, []string{Stuck})
 	isThirdClient := otherClients && own.Request.AnyClients == ""
 	add(p.Reads(), "reads")
+	add(p.Reads() && !own.Reads() && p.Request.Properties == nil, "any")
 	add(seeksStuckLock, "stuck")
 	add(seeksStuckLock && p.Target != own.Target, "timed rules")
 	add(isThirdClient, "third client")
@@ -88,6 +89,9 @@ func (s *Scenario) nameOf(p *plan.Plan, settings plan.Settings) string {
 // run is the engine of a scenario.
 func (s *Scenario) run(p *plan.Plan, settings plan.Settings) (*checker.Result, error) {
 	name := s.nameOf(p, settings)
+	if s.refuses(name, settings) {
+		return nil, errModel
+	}
 	size := strconv.Itoa(p.Clients())
 	isFurtherSize := strings.HasPrefix(name, size)
 	if isFurtherSize && s.script[size] == "" { // the model has only the sizes that the script mentions
@@ -277,6 +281,9 @@ func Summarize(res *checker.Result, err error) string {
 	}
 	for _, gap := range res.Gaps {
 		text += ", " + string(gap.Kind)
+		if gap.KeepsData {
+			text += " that keeps the data"
+		}
 	}
 	if res.Durations == checker.DurationsUntested {
 		text += ", durations untested"

@@ -124,7 +124,7 @@ func (t task) run(ctx context.Context) (*measurement, error) {
 	}
 	before, _, _ := Usage()
 	start := time.Now()
-	r, err := verdict.Check(ctx, p)
+	final, err := verdict.Check(ctx, p, verdict.Question{})
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (t task) run(ctx context.Context) (*measurement, error) {
 	if cpu, peak, ok := Usage(); ok {
 		m.CPU, m.Peak = new(cpu-before), &peak
 	}
-	res := r.Result
+	res := final.Report().Result
 	if res.Limit != nil {
 		return nil, fmt.Errorf("%s: stopped by the %s limit", c.command(), res.Limit.Kind)
 	}

@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 // A check may end with a secondary search, whose bytes are not those of the counted states.
@@ -37,7 +38,7 @@ func TestStoredBytesAreOfTheCountedStates(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := verdict.Check(t.Context(), plan); err != nil {
+	if _, err := plantest.Check(t.Context(), plan); err != nil {
 		t.Fatal(err)
 	}
 	if last == counted {

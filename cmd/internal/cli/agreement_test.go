@@ -19,6 +19,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -216,7 +217,7 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 			}
 		}
 
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Check(t.Context(), p)
 		var text strings.Builder
 		if err := cmp.Or(err, out.JSON(&text, r)); err != nil {
 			t.Fatal(err)

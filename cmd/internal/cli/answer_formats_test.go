@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -49,7 +49,7 @@ func TestEachFormatOpensWithTheWholeAnswer(t *testing.T) {
 			if p.Request.MaxStates == 0 {
 				p.Request.MaxStates = confirmStates
 			}
-			r, err := verdict.Check(t.Context(), p)
+			r, err := plantest.Check(t.Context(), p)
 			if err == nil {
 				err = advice.Complete(t.Context(), p, r, advice.Details{Repairs: true})
 			}

@@ -47,16 +47,16 @@ func TestBriefSafeIsPlain(t *testing.T) {
 			req := request.Request{Limits: request.Limits{Quick: true}}
 			if e.Verdict != "safe" {
 				req.Pause = "1s"
-				req.Trusts = request.TrustDefaults
 			}
 			p, err := verdict.Plan(target, req)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := verdict.Check(t.Context(), p)
+			final, err := verdict.Check(t.Context(), p, verdict.Question{WithoutJobTime: true})
 			if err != nil {
 				t.Fatal(err)
 			}
+			r := final.Report()
 			if r.Result.Verdict != checker.Safe {
 				t.Fatalf("it is %v, so there is no SAFE to measure", r.Result.Verdict)
 			}

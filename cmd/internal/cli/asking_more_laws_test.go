@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -164,7 +165,7 @@ func (l law) exception(t *testing.T, file, pass string) string {
 	if addsTime := isTimed(l.harder) && !isTimed(l.easier); addsTime && violation.Trace.Times == nil {
 		isPossible := searched.IsPossibleInTime(violation.Trace)
 		if violation.Kind == "liveness" {
-			isPossible = searched.IsStuckInTime(violation.Trace, violation.Name)
+			isPossible = searched.StuckInTime(violation.Trace, violation.Name) == plan.Found
 		}
 		if !isPossible {
 			return "the durations rule the run out"
@@ -213,7 +214,7 @@ func (l law) failure(t *testing.T, file string) (*plan.Plan, *checker.PropertyRe
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil || r.Violation() == nil {
 		t.Fatalf("`%s` fails, and `%s` passes, but the check of the first has no violation (%v)", l.easier, l.harder, err)
 	}

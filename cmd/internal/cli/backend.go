@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/plan"
-	"lockcheck/checker/report"
+	"lockcheck/checker/verdict"
 )
 
 // A Backend runs the searches of check and compare somewhere else. It is how
@@ -16,7 +16,7 @@ type Backend interface {
 	// Extend adapts the commands before the arguments are parsed.
 	Extend(root *cobra.Command)
 	// Check stands in for [verdict.Check]. compare calls it concurrently.
-	Check(ctx context.Context, p *plan.Plan) (*report.Report, error)
+	Check(ctx context.Context, p *plan.Plan) (verdict.Final, error)
 }
 
 // SizeFlag returns a flag value with the syntax of --memory.

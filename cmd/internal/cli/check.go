@@ -75,10 +75,11 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	ctx, release := a.interruptible(stoppingWithAnswer, func() { discardFiles(reports) })
 	defer release()
 
-	r, err := a.check(ctx, o, p, work)
+	final, err := a.check(ctx, o, p, work)
 	if err != nil {
 		return a.specError(p, err)
 	}
+	r := final.Report()
 	a.exit = ofVerdict(r.Result.Verdict)
 	judgement := report.Judge(&report.Compared{Report: r, Caveats: r.CaveatList, FailOn: a.failOn})
 	defer a.failOnCaveats(judgement.Rejected) // its message comes last
@@ -122,20 +123,17 @@ func (a *app) planCheck(cmd *cobra.Command, o *checkOptions, name string, work c
 }
 
 // check reaches the verdict, on the backend if there is one.
-func (a *app) check(ctx context.Context, o *checkOptions, p *plan.Plan, work checkWork) (*report.Report, error) {
+func (a *app) check(ctx context.Context, o *checkOptions, p *plan.Plan, work checkWork) (verdict.Final, error) {
 	if obstacle := p.ProofObstacle(); obstacle != "" && !o.quiet {
 		a.warn("proofs do not support " + obstacle + "; the result cannot be SAFE")
 	}
 	a.progress.offerSmaller(func() string { return smallerCommand(p) })
 	defer a.progress.offerSmaller(nil)
 
-	switch {
-	case a.env.Backend != nil && !p.Request.HasRequirements():
+	if a.env.Backend != nil && !p.Request.HasRequirements() {
 		return a.env.Backend.Check(ctx, p)
-	case a.env.Backend == nil && work.verdictOnly:
-		return verdict.Search(ctx, p)
 	}
-	return verdict.Check(ctx, p)
+	return verdict.Check(ctx, p, verdict.Question{OnlyVerdict: work.verdictOnly})
 }
 
 // smallerCommand returns the command line of a check that is smaller than p, or "".

@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -43,7 +44,7 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := verdict.Check(t.Context(), p)
+			r, err := plantest.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -16,8 +16,8 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -139,8 +139,7 @@ func confirm(t *testing.T, c report.Claim) (confirmed, decided bool) {
 	p := planOf(t, c.Command)
 	for _, first := range []bool{true, false} { // the first violation usually settles it
 		p.Request.MaxStates, p.Request.First = confirmStates, first
-		p.Request.Trusts = request.TrustRequest
-		r, err := verdict.Search(t.Context(), p)
+		r, err := plantest.TryOnly(t.Context(), p)
 		if err != nil {
 			t.Fatalf("check %s: %v", c.Command, err)
 		}
@@ -166,7 +165,7 @@ func claimsOf(t *testing.T, command, args string) []report.Claim {
 	case "check":
 		var r *report.Report
 		p.Request.Quick, p.Request.MaxStates = true, confirmStates
-		if r, err = verdict.Check(t.Context(), p); err == nil {
+		if r, err = plantest.Check(t.Context(), p); err == nil {
 			result, err = r, advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, Brief: len(args)%2 == 0})
 			c.addPrinted(r)
 		}

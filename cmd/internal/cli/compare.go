@@ -23,7 +23,7 @@ func (a *app) compareCommand() *cobra.Command {
 		Short: "Compare protocols under each fault, or run a suite of checks in CI",
 		Long: "With protocols, products or .murphi files, compare prints one table: each of\n" +
 			"them without faults, under each fault alone, and under all faults together.\n" +
-			"A cell that loses data fails the command, unless you add --expect any. With\n" +
+			"Lost data or a stuck lock fails the command, unless you add --expect any. With\n" +
 			"--baseline, only a changed cell does; `lockcheck init A,B,C` sets that up.\n" +
 			"With --pause, --delay, --clock-jump, --outage or --max-failover, the table has\n" +
 			"each lock's limits, and the settings with which one that fails would pass.\n" +

@@ -14,7 +14,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -42,7 +42,7 @@ func written(t *testing.T, write func(io.Writer) error) string {
 func completed(t *testing.T, p *plan.Plan) *report.Report {
 	t.Helper()
 	p.Request.Quick = true
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

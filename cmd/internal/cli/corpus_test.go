@@ -17,7 +17,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
-	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -231,7 +230,8 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 		}
 	}
 	verdicts := [...]string{"undecided", "holds", "violated"}
-	for _, q := range verdict.ReportOf(p, r).Result.Properties {
+	p.SortBySeverity(r)
+	for _, q := range r.Properties {
 		b := answered{Name: q.Name, Verdict: verdicts[q.Decision], Steps: steps[q.Name]}
 		if q.Decision == checker.Violated {
 			b.Depth = q.Depth

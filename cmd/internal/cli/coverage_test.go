@@ -10,8 +10,8 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -87,8 +87,7 @@ func TestCoverageAgreesWithTimedSearch(t *testing.T) {
 
 func decidedAs(t *testing.T, p *plan.Plan, states int64, d checker.Decision) map[string]bool {
 	p.Request.MaxStates = states
-	p.Request.Trusts = request.TrustRequest
-	r, err := verdict.Search(t.Context(), p)
+	r, err := plantest.TryOnly(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

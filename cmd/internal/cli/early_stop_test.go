@@ -36,9 +36,10 @@ type reportSpy struct{ report *report.Report }
 
 func (*reportSpy) Extend(*cobra.Command) {}
 
-func (s *reportSpy) Check(ctx context.Context, p *plan.Plan) (_ *report.Report, err error) {
-	s.report, err = verdict.Check(ctx, p)
-	return s.report, err
+func (s *reportSpy) Check(ctx context.Context, p *plan.Plan) (verdict.Final, error) {
+	final, err := verdict.Check(ctx, p, verdict.Question{})
+	s.report = final.Report()
+	return final, err
 }
 
 func TestCheckStopsOnceItsOutputIsDecided(t *testing.T) {

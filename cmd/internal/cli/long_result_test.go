@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -56,7 +56,7 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 			p := planOf(t, args)
 			p.Request.Quick = true
 			p.Request.MaxStates = confirmStates
-			r, err := verdict.Check(t.Context(), p)
+			r, err := plantest.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -111,7 +111,7 @@ func TestObserverAddsFewStates(t *testing.T) {
 		releasedCopies[clitest.TextbookFile(name)] = releasedTextbook(t, name)
 	}
 	states := func(file string) int64 {
-		r, err := verdict.Check(t.Context(), cli.PlanForTest(t, file, strings.Fields("--faults pause,crash --property all")))
+		r, err := plantest.Check(t.Context(), cli.PlanForTest(t, file, strings.Fields("--faults pause,crash --property all")))
 		if err != nil {
 			t.Fatal(err)
 		}

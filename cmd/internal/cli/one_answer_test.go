@@ -11,8 +11,8 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -96,7 +96,7 @@ func TestLibraryResultHasOneAnswer(t *testing.T) {
 			p.Request.Quick = true
 			p.Request.MaxStates = confirmStates
 			p.Request.ShortAdvice = i%2 == 0 // without it, the report holds a timed result for JSON too
-			r, err := verdict.Check(t.Context(), p)
+			r, err := plantest.Check(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}

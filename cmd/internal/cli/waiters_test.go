@@ -96,11 +96,11 @@ func TestStuckRunAllowsForOptionalSteps(t *testing.T) {
 	}
 }
 
-func TestTimedGateSaysThatItIgnoresWaiters(t *testing.T) {
-	for flags, want := range map[string]bool{"--pause 2s": true, "--faults none": false} {
+func TestTimedGateDoesNotDisownItsSearchForAStuckLock(t *testing.T) {
+	for _, flags := range []string{"--pause 2s", "--faults none"} {
 		got := clitest.Run(t, append([]string{"compare", clitest.HeartbeatFile, "--no-cache", "--expect", "safe"}, strings.Fields(flags)...)...)
 		text := strings.Join(strings.Fields(got.Out), " ")
-		if got.Exit != cli.ExitOK || strings.Contains(text, "can get stuck for good; that needs --timing any") != want {
+		if got.Exit != cli.ExitOK || strings.Contains(text, "can get stuck for good; that needs --timing any") {
 			t.Errorf("%s: %+v", flags, got)
 		}
 	}

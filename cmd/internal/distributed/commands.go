@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/plan"
-	"lockcheck/checker/report"
+	"lockcheck/checker/verdict"
 )
 
 // Extend implements cli.Backend. It keeps check and compare, and adds their flags.
@@ -70,9 +70,9 @@ func (d *Driver) warn(text string) {
 }
 
 // Check implements cli.Backend.
-func (d *Driver) Check(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+func (d *Driver) Check(ctx context.Context, p *plan.Plan) (verdict.Final, error) {
 	if err := p.Compile(); err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	if d.cmd.Name() == "check" {
 		return d.search(ctx, p)

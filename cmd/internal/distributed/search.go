@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker/bfs"
 	"lockcheck/checker/plan"
-	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/distributed/rundir"
@@ -16,21 +15,21 @@ import (
 const searchSpec = "search.spec"
 
 // search checks a plan with its search spread over the workers.
-func (d *Driver) search(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+func (d *Driver) search(ctx context.Context, p *plan.Plan) (verdict.Final, error) {
 	spec, err := encodePlan(p, request.Limits{}) // limits may change when a run resumes
 	if err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	err = d.open(ctx, fmt.Sprintf("%+q, request %.8x", p.Target.Name, sha256.Sum256(spec)))
 	if ctx.Err() != nil {
-		return verdict.CheckOn(ctx, p, nil) // reports the interruption at once
+		return verdict.Check(ctx, p, verdict.Question{}) // reports the interruption at once
 	} else if err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	if err := d.run.Dir.Put(searchSpec, spec); err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
-	return verdict.CheckOn(ctx, p, &cluster{Dir: d.run.Dir, d: d})
+	return verdict.Check(ctx, p, verdict.Question{Cluster: &cluster{Dir: d.run.Dir, d: d}})
 }
 
 // cluster implements [bfs.Cluster].

@@ -12,7 +12,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
-	"lockcheck/checker/report"
 	"lockcheck/checker/verdict"
 	"lockcheck/cmd/internal/distributed/rundir"
 	"lockcheck/model/murphi"
@@ -26,43 +25,44 @@ func ResultFile(check string) string { return check + resultSuffix }
 // outcome is the result file of a check. Traces hold only numbers; the driver
 // replays them.
 type outcome struct {
-	Result     *checker.Result
+	Verdict    *verdict.Record
 	ModelError *murphi.Failure
 }
 
 // checkWhole has one worker check a plan.
-func (d *Driver) checkWhole(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+func (d *Driver) checkWhole(ctx context.Context, p *plan.Plan) (verdict.Final, error) {
 	spec, err := encodePlan(p, p.Request.Limits)
 	if err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	limits := p.Request.Limits
 	limits.Workers, limits.Memory = 0, 0 // a stored result does not depend on them
 	identity, err := encodePlan(p, limits)
 	if err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	name := fmt.Sprintf("checks/%.16x", sha256.Sum256(identity))
 	data, err := d.awaitCheck(ctx, name, spec)
 	if err != nil && errors.Is(err, ctx.Err()) {
-		return verdict.Check(ctx, p) // reports the interruption at once
+		return verdict.Check(ctx, p, verdict.Question{}) // reports the interruption at once
 	} else if err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	var o outcome
 	if err := json.Unmarshal(data, &o); err != nil {
-		return nil, err
+		return verdict.Final{}, err
 	}
 	if o.ModelError != nil {
-		return nil, &checker.SpecError{Failure: *o.ModelError}
+		return verdict.Final{}, &checker.SpecError{Failure: *o.ModelError}
 	}
-	if o.Result, err = p.Restore(o.Result); err != nil {
-		return nil, &checker.InternalError{Model: p.Target.Name, Reason: "a worker's result does not replay: " + err.Error()}
+	final, err := o.Verdict.Restore(p)
+	if err != nil {
+		return verdict.Final{}, &checker.InternalError{Model: p.Target.Name, Reason: "a worker's result does not replay: " + err.Error()}
 	}
-	if o.Result.CutShort() { // a resumed run should try again
+	if final.Report().Result.CutShort() { // a resumed run should try again
 		err = d.run.Dir.Remove(ResultFile(name))
 	}
-	return verdict.ReportOf(p, o.Result), err
+	return final, err
 }
 
 // awaitCheck returns the result file of a check.
@@ -97,35 +97,30 @@ func (w *Worker) runCheck(ctx context.Context, dir *rundir.Dir, name string) err
 
 // checkWithinMemory gives a check one job's share of the memory. A timed search
 // cannot spill, so if that is too little it runs again, alone.
-func (w *Worker) checkWithinMemory(ctx context.Context, p *plan.Plan) (*report.Report, error) {
+func (w *Worker) checkWithinMemory(ctx context.Context, p *plan.Plan) (verdict.Final, error) {
 	if w.Memory == 0 {
-		return verdict.Check(ctx, p)
+		return verdict.Check(ctx, p, verdict.Question{})
 	}
-	check := func(lock sync.Locker, memory int64) (*report.Report, error) {
+	check := func(lock sync.Locker, memory int64) (verdict.Final, error) {
 		lock.Lock()
 		defer lock.Unlock()
 		p.Request.Memory = memory
-		return verdict.Check(ctx, p)
+		return verdict.Check(ctx, p, verdict.Question{})
 	}
 	most := min(cmp.Or(p.Request.Memory, w.Memory), w.Memory)
-	r, err := check(w.memory.RLocker(), min(most, w.share()))
-	outOfMemory := err == nil && r.Result.Limit != nil && r.Result.Limit.Kind == checker.LimitMemory
+	final, err := check(w.memory.RLocker(), min(most, w.share()))
+	outOfMemory := err == nil && final.Report().Result.OutOfMemory()
 	if outOfMemory && most > w.share() {
 		return check(&w.memory, most)
 	}
-	return r, err
+	return final, err
 }
 
-func encodeOutcome(r *report.Report, err error) ([]byte, error) {
+func encodeOutcome(final verdict.Final, err error) ([]byte, error) {
 	if e, ok := errors.AsType[*checker.SpecError](err); ok {
 		return json.Marshal(outcome{ModelError: &e.Failure})
 	} else if err != nil {
 		return nil, err
 	}
-	for _, property := range r.Result.Properties {
-		if t := property.Trace; t != nil {
-			*t = checker.Trace{StartInstance: t.StartInstance, Instances: t.Instances, Times: t.Times, Loop: t.Loop}
-		}
-	}
-	return json.Marshal(outcome{Result: r.Result})
+	return json.Marshal(outcome{Verdict: final.Record(nil)})
 }

@@ -6,12 +6,15 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker/verdict/describe"
+
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -23,8 +26,7 @@ func searchJump(t *testing.T, lock string, req request.Request) (*plan.Plan, *re
 	if err != nil {
 		return nil, nil
 	}
-	p.Request.Trusts = request.TrustRequest
-	r, err := verdict.Search(t.Context(), p)
+	r, err := plantest.TryOnly(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +81,7 @@ func TestClockJumpAgreesWithItsLongForm(t *testing.T) {
 				sized := long
 				sized.Params = map[string]string{p.Target.FlagOf(role): size}
 				q, r := searchJump(t, entry.Name, sized)
-				if r != nil && verdict.ReportOf(q, r.Result).CaveatList.Of(report.CaveatIgnored).Texts() == nil {
+				if r != nil && describe.Result(t.Context(), q, r.Result).CaveatList.Of(report.CaveatIgnored).Texts() == nil {
 					want, applied = r, size
 				}
 			}

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/studio/engine"
@@ -214,7 +215,7 @@ func TestStorageThatAcceptsNoWriteIsVacuous(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err := verdict.Check(t.Context(), p); err != nil || r.Vacuous != report.NoWrite {
+	if r, err := plantest.Check(t.Context(), p); err != nil || r.Vacuous != report.NoWrite {
 		t.Errorf("ttl without its rule Apply is not vacuous (%v)", err)
 	}
 }

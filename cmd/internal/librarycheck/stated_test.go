@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
@@ -50,11 +51,11 @@ func switchesOf(target *plan.Target) []map[string]string {
 
 // assumedBy returns what a check without faults assumes, and what the catalogue adds for the faults of a plan.
 func assumedBy(t *testing.T, p *plan.Plan, params map[string]string) []string {
-	faultless, err := verdict.Plan(p.Target, request.Request{Params: params, Faults: "none", Trusts: request.TrustRequest, Limits: request.Limits{First: true}})
+	faultless, err := verdict.Plan(p.Target, request.Request{Params: params, Faults: "none", Limits: request.Limits{First: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), faultless)
+	r, err := plantest.Try(t.Context(), faultless)
 	if err != nil {
 		t.Fatal(err)
 	}

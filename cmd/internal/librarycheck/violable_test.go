@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -97,8 +98,7 @@ func (w witness) decide(t *testing.T, target *plan.Target, property string) chec
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.Request.Trusts = request.TrustRequest
-	r, err := verdict.Search(t.Context(), p)
+	r, err := plantest.TryOnly(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

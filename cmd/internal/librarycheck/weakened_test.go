@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -71,8 +72,7 @@ func checkWeakened(t *testing.T, e specs.Entry, w specs.Weakening) *checker.Resu
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.Request.Trusts = request.TrustRequest
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Try(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/out"
 )
@@ -157,7 +158,7 @@ func TestFairnessCounterexample(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
@@ -18,7 +19,7 @@ func missedTakeover(t *testing.T, target *plan.Target, req request.Request) stri
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/effort"
 )
@@ -31,7 +32,7 @@ func TestPacedRunsReplay(t *testing.T) {
 		must(t, err)
 		p, err := verdict.Plan(target, c.request)
 		must(t, err)
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Check(t.Context(), p)
 		must(t, err)
 		q := r.Paced(r.Violation())
 

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -68,7 +69,7 @@ func TestCopyHasTheTakeoverOfItsOriginal(t *testing.T) {
 		{"consul", "40s", nil, checker.Unsafe}, // its lease and lock-delay add up to less
 		{"sqs", "40s", []string{"delay [VISIBILITY_TIMEOUT, inf)", "delay [3*VISIBILITY_TIMEOUT, inf)"}, checker.Unsafe},
 	} {
-		r := must(verdict.Check(t.Context(), planWith(editedCopy(t, c.name, c.edits...), "max-failover="+c.limit)))
+		r := must(plantest.Check(t.Context(), planWith(editedCopy(t, c.name, c.edits...), "max-failover="+c.limit)))
 		if r.Result.Verdict != c.want {
 			t.Errorf("%+v: got %v", c, r.Result.Verdict)
 		}
@@ -79,7 +80,7 @@ func TestCopyHasTheTakeoverOfItsOriginal(t *testing.T) {
 func TestCopyWithAJobTimeHasNoMistake(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	for _, name := range []string{"chubby-lock-delay-hold", "etcd-go"} {
-		r := must(verdict.Check(t.Context(), planWith(editedCopy(t, name), "pause=1s job-time=3s")))
+		r := must(plantest.Check(t.Context(), planWith(editedCopy(t, name), "pause=1s job-time=3s")))
 		if r.Result.Verdict != checker.Safe {
 			t.Errorf("%s: %v: %s", name, r.Result.Verdict, report.GapText(r.Result.Gaps))
 		}
@@ -89,7 +90,7 @@ func TestCopyWithAJobTimeHasNoMistake(t *testing.T) {
 // A keep-alive of etcd tests whether a message is delayed, which a loss does not cause.
 func TestCopyWithLostMessagesHasNoMistake(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	r := must(verdict.Check(t.Context(), planWith(editedCopy(t, "etcd-go"), "guard=reject-lower pause=1s faults=loss=1")))
+	r := must(plantest.Check(t.Context(), planWith(editedCopy(t, "etcd-go"), "guard=reject-lower pause=1s faults=loss=1")))
 	if r.Result.Verdict != checker.Safe {
 		t.Errorf("%v: %s", r.Result.Verdict, report.GapText(r.Result.Gaps))
 	}
@@ -99,7 +100,7 @@ func TestCopyWithLostMessagesHasNoMistake(t *testing.T) {
 func adviceOf(t *testing.T, target *plan.Target, flags string) map[string]any {
 	t.Helper()
 	p := planWith(target, flags)
-	r := must(verdict.Check(t.Context(), p))
+	r := must(plantest.Check(t.Context(), p))
 	a := map[string]any{"verdict": r.Result.Verdict, "caveats": r.CaveatList, "qualifier": r.Qualifier}
 	a["two holders"] = slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool {
 		return c.Name == words.TwoBelievers && c.Reached && r.Violation() == nil
@@ -204,7 +205,7 @@ func TestCopyInheritsNoArgumentForSafety(t *testing.T) {
 
 func TestEditedDurationIsNoLongerAssumed(t *testing.T) {
 	edited := editedCopy(t, "ttl", "duration TTL 30s", "duration TTL 12s")
-	caveats := strings.Join(must(verdict.Check(t.Context(), planWith(edited, "pause=1s"))).Caveats, "\n")
+	caveats := strings.Join(must(plantest.Check(t.Context(), planWith(edited, "pause=1s"))).Caveats, "\n")
 	if strings.Contains(caveats, "--ttl") || !strings.Contains(caveats, "--work 0s") {
 		t.Errorf("the caveats are:\n%s", caveats)
 	}

@@ -235,17 +235,16 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *plan.Target) error {
 	unused := p.UnusedFlags()
 	s.durations = slices.DeleteFunc(s.durations, func(d firstDuration) bool { return slices.Contains(unused, d.flag) })
 	p.Request.First = true
-	p.Request.Trusts = request.TrustRequest // [firstSuite.stateDefaults] follows
-	r, err := verdict.Check(ctx, p)
+	trial, err := verdict.Try(ctx, p, p.Request.Limits, verdict.FirstHarm) // [firstSuite.stateDefaults] follows
 	switch {
 	case err != nil:
 		return err
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case r.Result.Verdict == checker.Incomplete:
+	case trial.Verdict == checker.Incomplete:
 		s.checks, s.untimed = slices.Delete(s.checks, i, i+1), true
 	default:
-		s.checks[i].verdict = r.Result.Verdict.String()
+		s.checks[i].verdict = trial.Verdict.String()
 	}
 	return nil
 }
@@ -273,12 +272,13 @@ func (s *firstSuite) stateDefaults(ctx context.Context, t *plan.Target) error {
 		if err != nil {
 			return err
 		}
-		r, err := verdict.Check(ctx, p)
+		final, err := verdict.Check(ctx, p, verdict.Question{})
 		if err != nil {
 			return err
 		} else if ctx.Err() != nil {
 			return ctx.Err()
 		}
+		r := final.Report()
 		if r.Result.Varied != nil {
 			s.checks[i].verdict = r.Result.Verdict.String()
 			continue

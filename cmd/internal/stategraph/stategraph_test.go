@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model"
 	reference "lockcheck/model/interpreter/explore"
 )
@@ -36,7 +37,7 @@ func TestFold(t *testing.T) {
 }
 
 func checkFolds(t *testing.T, p *plan.Plan) {
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +84,7 @@ func checked(t *testing.T, name string, req request.Request) (*plan.Plan, *repor
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Search(t.Context(), p)
+	r, err := plantest.Verdict(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -163,8 +163,10 @@ func requirementResult(lock *report.Candidate, flag string) *report.MatrixCell {
 	}
 	c := &report.MatrixCell{Faults: flag, Verdict: q.Verdict.String(), Command: lock.Check.Command, Check: lock.Check, Worst: checker.Holds}
 
-	// A doubt about the lock's settings voids its figures too, but the job's time has no part in them.
-	voidsFigures := func(gap checker.Gap) bool { return gap.Kind != checker.GapJobTime }
+	// A doubt about the lock's settings voids its figures too, but the job's time and other questions have no part in them.
+	voidsFigures := func(gap checker.Gap) bool {
+		return !slices.Contains([]checker.GapKind{checker.GapJobTime, checker.GapStuck, checker.GapRequirement}, gap.Kind)
+	}
 	switch {
 	case q.Verdict == checker.Unsafe:
 		c.Worst, c.Property = checker.Violated, q.Property

@@ -189,6 +189,8 @@ func undecidedLocks(m *report.Matrix) []string {
 		case check == nil:
 		case check.Report == nil:
 			reasons.Add(lock.Name(), check.Skipped)
+		case check.Pending != "" && check.Report.Result.Gaps == nil:
+			reasons.Add(lock.Name(), check.Pending)
 		case check.Report.Result.Gaps != nil:
 			for _, gap := range check.Report.Result.Gaps {
 				if gap.Bound == "" || gap.Bound == "0s" { // a cell has the bound on the job

@@ -75,15 +75,6 @@ func TestImmunityHasItsConditionInTheHeadline(t *testing.T) {
 	}
 }
 
-func TestJobOfZeroSecondsOutranksNothing(t *testing.T) {
-	short := lock("a", "sss")
-	short.NeedsShortJob = true
-	got := tableHeadline(&report.Matrix{Selected: true, Rows: []report.MatrixRow{short, lock("b", "UsU")}})
-	if !strings.Contains(got, "a is SAFE with the default job of 0s, but not with a long one. Add --job-time") {
-		t.Errorf("got %s", got)
-	}
-}
-
 func TestAssumptionsExceptTheRowsForOtherJobs(t *testing.T) {
 	inLease := report.Assumed("the work fits", "")
 	inLease.BoundsWork = true

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/out/internal/html"
 )
 
@@ -25,7 +26,7 @@ rule "write" true ==> begin n := (n + 1) % 3; end; invariant "no-stale-write" n 
 		t.Fatal(err)
 	}
 	k := report.Compared{Name: name, Command: "m", Wanted: report.Wanted{Verdict: "safe"}}
-	if k.Report, err = verdict.Check(t.Context(), p); err != nil {
+	if k.Report, err = plantest.Check(t.Context(), p); err != nil {
 		t.Fatal(err)
 	}
 	k.Judge()

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/out/internal/scene"
 	"lockcheck/specs"
@@ -61,7 +62,7 @@ func check(t *testing.T, command string) *report.Report {
 		return nil
 	}
 	p.Request.MaxStates, p.Request.Quick = 100_000, true
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -299,7 +300,7 @@ func TestJumpThatEndsNoLeaseHasABar(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}

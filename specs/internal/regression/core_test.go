@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -69,8 +70,7 @@ func (r coreRow) search(t *testing.T, target *plan.Target) (outcome, error) {
 	if err != nil {
 		return outcome{}, err
 	}
-	p.Request.Trusts = request.TrustRequest
-	report, err := verdict.Search(t.Context(), p)
+	report, err := plantest.TryOnly(t.Context(), p)
 	if err != nil {
 		return outcome{}, err
 	}

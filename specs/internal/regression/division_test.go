@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -84,8 +85,7 @@ func (j twoStepJob) unsafePause(t *testing.T, lock *plan.Target, flags string) i
 		if err != nil {
 			t.Fatal(err)
 		}
-		plan.Request.Trusts = request.TrustRequest
-		r, err := verdict.Search(t.Context(), plan)
+		r, err := plantest.TryOnly(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -150,8 +150,7 @@ func TestEqualSharesAreStated(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		plan.Request.Trusts = request.TrustRequest
-		r, err := verdict.Check(t.Context(), plan)
+		r, err := plantest.Try(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/murphi"
 )
 
@@ -88,8 +89,7 @@ func outcomeOfPause(t *testing.T, target *plan.Target, params map[string]string)
 		t.Fatal(err)
 	}
 
-	plan.Request.Trusts = request.TrustRequest
-	r, err := verdict.Search(t.Context(), plan)
+	r, err := plantest.TryOnly(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

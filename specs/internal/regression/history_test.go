@@ -3,8 +3,7 @@ package regression_test
 import (
 	"testing"
 
-	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -48,8 +47,7 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			plan.Request.Trusts = request.TrustRequest
-			r, err := verdict.Search(t.Context(), plan)
+			r, err := plantest.TryOnly(t.Context(), plan)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -57,8 +58,7 @@ func decisionsOf(t *testing.T, name string, req request.Request) map[string]chec
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan.Request.Trusts = request.TrustRequest
-	report, err := verdict.Check(t.Context(), plan)
+	report, err := plantest.Try(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -38,8 +38,7 @@ func (l unguardedLock) search(t *testing.T, workload, property string, maxStates
 		t.Fatal(err)
 	}
 
-	plan.Request.Trusts = request.TrustRequest
-	r, err := verdict.Search(t.Context(), plan)
+	r, err := plantest.TryOnly(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,9 +6,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 )
 
 // Half of an even number of nodes is no majority: two clients could each have one half.
@@ -22,8 +22,7 @@ func TestRedlockWithAnEvenNumberOfNodesIsSafeWithoutFaults(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		p.Request.Trusts = request.TrustRequest
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Try(t.Context(), p)
 		if err != nil {
 			t.Fatal(err)
 		}

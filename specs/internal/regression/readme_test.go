@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestReadmeListsTheRulesThatFireWithoutAFault(t *testing.T) {
@@ -52,7 +53,7 @@ func firedWithoutFaults(t *testing.T, lock string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	report, err := verdict.Search(t.Context(), plan)
+	report, err := plantest.Verdict(t.Context(), plan)
 	if err != nil {
 		t.Fatal(err)
 	}

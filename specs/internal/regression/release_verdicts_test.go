@@ -11,8 +11,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/request"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -30,7 +30,6 @@ func verdicts(t *testing.T, name string, faults []string, timed bool, maxStates 
 	hasNodes := defaultsOf(t, name)["nodes"] != ""
 	for _, kind := range faults {
 		req := request.Request{Faults: kind, Timed: timed, Limits: request.Limits{First: true, MaxStates: maxStates, Workers: 1}}
-		req.Trusts = request.TrustRequest // the models' own verdicts, which an INCOMPLETE for a default would hide
 		if timed && kind != "none" && kind != "default" {
 			req.Faults += "=1"
 		}
@@ -41,7 +40,7 @@ func verdicts(t *testing.T, name string, faults []string, timed bool, maxStates 
 		if err != nil {
 			continue
 		}
-		r, err := verdict.Check(t.Context(), p)
+		r, err := plantest.Try(t.Context(), p)
 		if err != nil {
 			t.Logf("%s --faults %s: %v", name, req.Faults, err)
 			continue

@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/specs"
 )
 
@@ -42,8 +43,7 @@ end;
 		if err != nil {
 			t.Fatal(err)
 		}
-		plan.Request.Trusts = request.TrustRequest
-		r, err := verdict.Search(t.Context(), plan)
+		r, err := plantest.TryOnly(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
@@ -99,8 +100,7 @@ func (x trial) check(t *testing.T, timed bool) *report.Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.Request.Trusts = request.TrustRequest
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Try(t.Context(), p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -181,8 +181,7 @@ func TestWrittenBackTokenNeedsTheValidityCheck(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		p.Request.Trusts = request.TrustRequest
-		if r, err := verdict.Check(t.Context(), p); err != nil || r.Result.Verdict != c.want {
+		if r, err := plantest.Try(t.Context(), p); err != nil || r.Result.Verdict != c.want {
 			t.Errorf("%s with --check %s: not %v (error: %v)", c.fault, c.check, c.want, err)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 )
 
@@ -91,7 +90,7 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 		{plantest.Plan(dam, "faults=delay=1,crash=1 paint=true"), "[--faults none safe; --wall high safe; --sandbags true unsafe; --planks true safe;]", "--wall high"},
 		{plantest.Plan(dam, "faults=none leak=true wall=high"), "[--leak false safe; --sandbags true unsafe; --planks true unsafe; --paint true unsafe;]", "--leak false"},
 	} {
-		r := plantest.Must(verdict.Check(t.Context(), c.plan))
+		r := plantest.Must(plantest.Check(t.Context(), c.plan))
 		if err := advice.AddRepairs(t.Context(), c.plan, r); err != nil {
 			t.Fatal(err)
 		}
@@ -106,7 +105,7 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 
 func TestUndoingAFlagCanLeaveAViolationThatNeedsAFault(t *testing.T) {
 	p := plantest.Plan(editedDam(`"dry" !wet`, `"dry" !wet & level < 2`, "drops = 3;", "true;"), "faults=delay=2 leak=true")
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.AddRepairs(t.Context(), p, r); err != nil || r.Remedies[0].Flags != "--leak false" || !r.Remedies[0].NeedsFault {
 		t.Errorf("got %+v: %v", r.Remedies, err)
 	}
@@ -140,7 +139,7 @@ func TestFaultSetShowsItsMostSevereViolationOrElseAWitness(t *testing.T) {
 
 func example(t *testing.T, p *plan.Plan) string {
 	t.Helper()
-	q := plantest.Must(advice.Example(t.Context(), p, plantest.Must(verdict.Check(t.Context(), p))))
+	q := plantest.Must(advice.Example(t.Context(), p, plantest.Must(plantest.Check(t.Context(), p))))
 	if q == nil {
 		return ""
 	}

@@ -25,7 +25,7 @@ import (
 // Example returns a run that illustrates a SAFE result, or nil. That of a timed check shows one of
 // its faults, if any run has one.
 func Example(ctx context.Context, check *plan.Plan, r *report.Report, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
-	if r.Result.Verdict != checker.Safe {
+	if r.Result.SearchedVerdict() != checker.Safe {
 		return nil, nil
 	}
 	check, err := check.With(plan.Change{Safety: true})

@@ -8,14 +8,13 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
 func withRepairs(t *testing.T, p *plan.Plan) *report.Report {
 	t.Helper()
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.AddRepairs(t.Context(), p, r); err != nil {
 		t.Fatal(err)
 	}

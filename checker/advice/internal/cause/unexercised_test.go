@@ -37,7 +37,7 @@ rule "Lose"  --! fault loss
 // completed returns the report of a check with its advice.
 func completed(t *testing.T, p *plan.Plan) *report.Report {
 	t.Helper()
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, Brief: true}); err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func TestResultNamesAFaultThatExercisesEachValue(t *testing.T) {
 	outcomes := map[*plan.Plan]string{}
 	outcome := func(p *plan.Plan) string {
 		if outcomes[p] == "" {
-			res := plantest.Must(verdict.Search(t.Context(), p)).Result
+			res := plantest.Must(plantest.Verdict(t.Context(), p)).Result
 			outcomes[p] = fmt.Sprint(res.Verdict, res.States)
 		}
 		return outcomes[p]

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
 
@@ -26,7 +27,6 @@ type deployment struct {
 
 func (d deployment) plan() (*plan.Target, request.Request, *plan.Plan, error) {
 	req := d.request
-	req.Trusts = request.TrustJobTime
 	for pair := range slices.Chunk(d.files, 2) {
 		req.ConfigFiles = append(req.ConfigFiles, request.ConfigFile{Name: pair[0], Text: []byte(pair[1])})
 	}
@@ -44,7 +44,7 @@ func (d deployment) checked(t *testing.T) advice.Checked {
 	target, req, p, err := d.plan()
 	c := advice.Checked{Name: d.product, Target: target, Request: req}
 	if err == nil {
-		if c.Report, err = verdict.Check(t.Context(), p); err != nil {
+		if c.Report, err = plantest.Try(t.Context(), p); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -146,7 +146,11 @@ func (m *member) run(ctx context.Context, req request.Request) (*report.Report, 
 		if err != nil {
 			return nil, err
 		}
-		return verdict.Check(ctx, p)
+		trial, err := verdict.Try(ctx, p, p.Request.Limits, verdict.WorstHarm)
+		if err != nil {
+			return nil, err
+		}
+		return trial.Describe(ctx), nil
 	})
 }
 

@@ -33,7 +33,7 @@ func planFor(t *testing.T, protocol string, req request.Request) *plan.Plan {
 func check(t *testing.T, protocol string, req request.Request) *report.Report {
 	t.Helper()
 	p := planFor(t, protocol, req)
-	r, err := verdict.Check(t.Context(), p)
+	r, err := plantest.Check(t.Context(), p)
 	if err == nil {
 		err = advice.Complete(t.Context(), p, r, advice.Details{Repairs: true})
 	}

@@ -78,10 +78,10 @@ func checkRequirements(ctx context.Context, p *plan.Plan) (checker.Verdict, *che
 		req.Faults = cmp.Or(req.Faults, "none")
 	}
 
-	var r *report.Report
+	var final verdict.Final
 	check, err := verdict.Replan(p, req)
 	if err == nil {
-		r, err = verdict.Search(ctx, check)
+		final, err = verdict.Check(ctx, check, verdict.Question{OnlyVerdict: true})
 	}
 	if errors.As(err, new(*request.RequestError)) { // the model cannot answer it, but the figures are still of use
 		return checker.Incomplete, report.Undecided(phrase.OneLine(err.Error())), nil
@@ -90,6 +90,7 @@ func checkRequirements(ctx context.Context, p *plan.Plan) (checker.Verdict, *che
 		return checker.Incomplete, nil, err
 	}
 
+	r := final.Report()
 	if r.Result.Verdict != checker.Incomplete {
 		return r.Result.Verdict, nil, nil
 	}
@@ -99,7 +100,7 @@ func checkRequirements(ctx context.Context, p *plan.Plan) (checker.Verdict, *che
 // LimitOfFigures says why the safe figures of an analysis prove nothing about the user's lock, or returns nil.
 func LimitOfFigures(ctx context.Context, p *plan.Plan) *checker.Limit {
 	gaps := slices.Concat(p.Request.Gaps, caveat.ModelGap(ctx, &p.Config, nil), caveat.GapsOfFigures(ctx, &p.Config))
-	if len(gaps) == 0 || p.Request.Trusts == request.TrustRequest {
+	if len(gaps) == 0 {
 		return nil
 	}
 	return report.Undecided(report.GapText(gaps))

@@ -5,7 +5,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -35,7 +34,7 @@ func TestOtherRepair(t *testing.T) {
 		t.Run(c.lock+" "+c.flags, func(t *testing.T) {
 			p := plantest.Plan(plantest.Library(c.lock), c.flags)
 			p.Request.ShortAdvice = true
-			r := plantest.Must(verdict.Check(t.Context(), p))
+			r := plantest.Must(plantest.Check(t.Context(), p))
 			if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, Brief: true}); err != nil {
 				t.Fatal(err)
 			}

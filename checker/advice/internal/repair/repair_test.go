@@ -9,7 +9,6 @@ import (
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 )
@@ -18,7 +17,7 @@ import (
 func advise(t *testing.T, target *plan.Target, flags string) *report.Report {
 	t.Helper()
 	p := plantest.Plan(target, flags)
-	r := plantest.Must(verdict.Check(t.Context(), p))
+	r := plantest.Must(plantest.Check(t.Context(), p))
 	if r.Violation() == nil {
 		t.Fatalf("%s %s is %s", target.Name, flags, r.Result.Verdict)
 	}
@@ -210,7 +209,7 @@ func TestNoVersionCheckIfAFailoverHitsTheData(t *testing.T) {
 func TestFixOfAQueueNamesItsToken(t *testing.T) {
 	for lock, token := range map[string]string{"zkqueue": "czxid", "etcd": "create revision"} {
 		p := plantest.Plan(plantest.Product(lock, "pause"), "faults=pause")
-		r := plantest.Must(verdict.Check(t.Context(), p))
+		r := plantest.Must(plantest.Check(t.Context(), p))
 		if err := advice.Complete(t.Context(), p, r, advice.Details{Repairs: true, Brief: true}); err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/plan/internal/source"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 )
 
 func TestModelIsParsedOnce(t *testing.T) {
@@ -22,7 +23,7 @@ func TestModelIsParsedOnce(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := verdict.Check(t.Context(), p)
+			r, err := plantest.Check(t.Context(), p)
 			if err == nil {
 				err = advice.Complete(t.Context(), p, r, advice.Details{Repairs: true})
 			}

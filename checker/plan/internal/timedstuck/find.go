@@ -14,14 +14,15 @@ type Path struct {
 	Steps []interpreter.Step
 }
 
-// RunToStuck searches the timed model for a [Path]. It returns nil if it finds none within the limits.
+// RunToStuck searches the timed model for a [Path]. It returns nil if it finds none, and is then decided
+// unless it has reached its limits.
 //
-// A step is taken when some clock reaches a bound, or right after another step. So every run that it
-// finds is possible, but it can miss one.
-func (r Recovery) RunToStuck(ranks bool) *Path {
+// A step is taken when some clock reaches a bound, or right after another step. So it can miss a run.
+// Its bounds are rounded outwards to milliseconds, so isPossible must confirm the first run to each state.
+func (r Recovery) RunToStuck(ranks bool, isPossible func(*Path) bool) (_ *Path, isDecided bool) {
 	s, property := r.newSearch(ranks, func(*syntax.Rule) bool { return true })
 	if s == nil {
-		return nil
+		return nil, false
 	}
 
 	var arrivals []arrival // by index in s.Queue
@@ -37,12 +38,16 @@ func (r Recovery) RunToStuck(ranks bool) *Path {
 		arrivals = arrive(s, arrivals, arrival{from: -1, start: i})
 	}
 
+	isTested := map[*ticks.Node]bool{}
 	for next := 0; next < len(s.Queue) && !r.isExceeded(s); next++ {
 		state := s.Queue[next]
 		node := s.NodeOf(state)
-		if slices.ContainsFunc(goals, func(g *reliableGoal) bool { return g.isOutOfReach(node) }) {
-			return runTo(arrivals, next)
+		if !isTested[node] && slices.ContainsFunc(goals, func(g *reliableGoal) bool { return g.isOutOfReach(node) }) {
+			if run := runTo(arrivals, next); isPossible(run) {
+				return run, true
+			}
 		}
+		isTested[node] = true
 		for move := range s.Moves(state) {
 			s.Take(state, move)
 			arrivals = arrive(s, arrivals, arrival{from: next, step: &move.Step})
@@ -50,7 +55,7 @@ func (r Recovery) RunToStuck(ranks bool) *Path {
 		s.WaitForBound(state)
 		arrivals = arrive(s, arrivals, arrival{from: next})
 	}
-	return nil
+	return nil, !r.isExceeded(s)
 }
 
 // An arrival says how a search first came to a timed state.

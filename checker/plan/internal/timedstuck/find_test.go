@@ -10,6 +10,8 @@ import (
 
 func TestRunToStuckKeepsTheDelays(t *testing.T) {
 	const ms = 1_000_000
+	always := func(*timedstuck.Path) bool { return true }
+	never := func(*timedstuck.Path) bool { return false }
 	m := runtest.Load(t, `
 var phase: enum { busy, paused, done, lost };
 startstate begin phase := busy; end;
@@ -34,13 +36,23 @@ liveness "finishes" phase = done;
 		search := timedstuck.Recovery{Timed: m, Property: "finishes", Delay: delays.Delay, MaxStates: 100, MaxTimedStates: 1000}
 
 		var rules []string
-		if run := search.RunToStuck(false); run != nil {
+		run, isDecided := search.RunToStuck(false, always)
+		if run != nil {
 			for _, step := range run.Steps {
 				rules = append(rules, m.Rules[step.Rule].Name)
 			}
 		}
-		if got := strings.Join(rules, " "); got != c.want {
+		if got := strings.Join(rules, " "); got != c.want || !isDecided {
 			t.Errorf("work %dms, pause %dms: got %q, want %q", c.work, c.pause, got, c.want)
+		}
+
+		if run, isDecided := search.RunToStuck(false, never); run != nil || !isDecided {
+			t.Errorf("work %dms, pause %dms: got the impossible run %v", c.work, c.pause, run)
+		}
+
+		search.MaxTimedStates = 1
+		if run, isDecided := search.RunToStuck(false, always); run != nil || isDecided {
+			t.Errorf("work %dms, pause %dms: one timed state has decided it", c.work, c.pause)
 		}
 	}
 }

@@ -23,17 +23,17 @@ type Recovery struct {
 }
 
 // StaysStuck reports whether some goal of the property is out of reach of the reliable steps that
-// can follow the run in time. It reports false if that is undecided.
+// can follow the run in time. It is undecided if the search reaches its limits.
 //
 // All clocks start at 0, and a step is taken when its clock reaches a bound or right after another step. So
 // a recovery that needs a luckier timing does not count.
-func (r Recovery) StaysStuck(run *interpreter.Run) bool {
+func (r Recovery) StaysStuck(run *interpreter.Run) (isStuck, isDecided bool) {
 	s, property := r.newSearch(run.Machine.Ranks, (*syntax.Rule).Reliable)
 	if s == nil {
-		return false
+		return false, false
 	}
-	if !s.HasSameLayout(run.Machine) || len(r.Timed.Rules) != len(run.Machine.Model.Rules) {
-		return false
+	if !s.HasSameLayout(run.Machine) || len(r.Timed.Rules) != len(run.Machine.Model.Rules) { // the timed rules are another lock
+		return false, true
 	}
 
 	start := s.Node(endIn(run, s.Machine))
@@ -47,7 +47,7 @@ func (r Recovery) StaysStuck(run *interpreter.Run) bool {
 			goals = slices.DeleteFunc(goals, func(args []int64) bool { return s.Meets(property, args, node.State) })
 		}
 		if len(goals) == 0 || r.isExceeded(s) {
-			return false
+			return false, len(goals) == 0
 		}
 		for move := range s.Moves(state) {
 			if s.Model.Rules[move.Rule].Reliable() {
@@ -56,7 +56,7 @@ func (r Recovery) StaysStuck(run *interpreter.Run) bool {
 		}
 		s.WaitForBound(state)
 	}
-	return true
+	return true, true
 }
 
 // endIn returns the state in which the run ends with the rules of another machine, as far as that has its

@@ -7,11 +7,9 @@ import (
 	"slices"
 	"strconv"
 
-	"lockcheck/checker"
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -36,11 +34,11 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 		return nil, err
 	}
 	result := &Breaks{Breaks: []Break{}}
-	p.Request.Trusts = request.TrustRequest
-	base, err := verdict.Search(ctx, p)
-	if err != nil || base.Result.Verdict != checker.Safe {
+	asItIs, err := verdict.Try(ctx, p, p.Request.Limits, verdict.FirstHarm)
+	if err != nil || asItIs.Outcome() != plan.Clear {
 		return result, err
 	}
+	base := asItIs.Describe(ctx)
 	ctx, cancel := plan.WithTimeout(ctx, e.Timeout)
 	defer cancel()
 	if err := advice.AddMargin(ctx, p, base); err != nil {
@@ -70,14 +68,13 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 			cost = timedStateCost
 		}
 		q.Request.MaxStates = min(q.Request.MaxStates, statesPerChange/cost)
-		q.Request.Trusts = request.TrustRequest
-		changed, err := verdict.Search(ctx, q)
+		changed, err := verdict.Try(ctx, q, q.Request.Limits, verdict.FirstHarm)
 		if err != nil {
 			return nil, err
 		}
 		budget -= changed.Result.States * cost
 		if c.Property = report.Classify(changed.Result, held).Property; slices.Contains(held, c.Property) {
-			c.Answer = out.AnswerOf(changed).Clause
+			c.Answer = out.AnswerOf(changed.Describe(ctx)).Clause
 			result.Breaks = append(result.Breaks, c)
 			broken[c.param] = c.param != ""
 		} else if changed.Result.Limit != nil {

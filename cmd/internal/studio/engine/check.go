@@ -68,10 +68,11 @@ func (e *Engine) report(ctx context.Context, req *CheckRequest, progress func(an
 		return nil, nil, err
 	}
 	p.Request.Progress = throttled(progress)
-	r, err := verdict.Check(ctx, p)
+	final, err := verdict.Check(ctx, p, verdict.Question{})
 	if err != nil {
 		return nil, nil, err
 	}
+	r := final.Report()
 	if req.Explain {
 		err = advice.Complete(ctx, p, r, advice.Details{Repairs: true, FixBesideSafe: req.fixBesideSafe})
 	} else {

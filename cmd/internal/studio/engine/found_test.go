@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"lockcheck/checker/verdict"
+	"lockcheck/checker/verify/plantest"
 	"lockcheck/cmd/internal/replay"
 	"lockcheck/model/effort"
 )
@@ -11,7 +11,7 @@ import (
 // found checks a setup, and returns the views of its counterexamples by property.
 func (s *stage) found(t *testing.T) map[string]*view {
 	t.Helper()
-	r, err := verdict.Check(t.Context(), s.plan)
+	r, err := plantest.Check(t.Context(), s.plan)
 	if err != nil {
 		t.Fatal(err)
 	}
