@@ -16,7 +16,6 @@ import (
 
 const (
 	staleWrite = "no-stale-write"  // loses data
-	lostUpdate = "no-lost-update"  // so does this
 	twoGrants  = "grant-exclusion" // a lesser harm
 	ownRule    = "balance"         // an invariant of the user's
 )

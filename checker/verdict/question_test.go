@@ -39,7 +39,7 @@ func TestDefaults(t *testing.T) {
 
 		third = "own, third client@6250"
 		loss  = ", reads@25000"
-		reads = loss + ", reads/any@25000"
+		reads = ", reads/any@25000"
 		stuck = ", stuck@100000"
 		all   = third + reads + stuck + ", stuck/timed rules@100000, stuck/third client@25000, long job"
 
@@ -58,14 +58,14 @@ func TestDefaults(t *testing.T) {
 		{"a third client", tries, but(script{"third client": "HV"}), lesserHarm, "UNSAFE HV"},
 		{"needs no complete search", tries, but(script{"third client": "V? states"}), thirdTwice, "UNSAFE V?"},
 		{"outranks a gap", tries + "vacuous", but(script{"third client": "V?"}), thirdTwice, "UNSAFE V?"},
-		{"a job that reads", tries, but(script{"reads": "V"}), third + loss + loss, "UNSAFE V??"},
-		{"or locks the holder out", tries, but(script{"reads/any": "HV"}), third + reads + ", reads/any@25000, long job", "UNSAFE HV"},
+		{"a job that reads", tries, but(script{"reads": "V", "reads/any": "V?"}), third + reads + loss + loss, "UNSAFE V??"},
+		{"or locks the holder out", tries, but(script{"reads/any": "HV"}), third + reads + loss + reads + ", long job", "UNSAFE HV"},
 		{"outranks a lesser harm", tries, but(script{"third client": "HV", "reads": "V"}),
 			thirdTwice + loss + loss, "UNSAFE V??"},
 		{"a long job", tries, but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, job-time"},
 		{"and a gap", tries + "vacuous", but(script{"long job": "V"}), all, "INCOMPLETE HH undecided, vacuous, job-time"},
 		{"a signal", tries, but(script{"third client": "?? interrupt"}), third, "INCOMPLETE ?? interrupt"},
-		{"a bug", tries, but(script{"reads": "bug"}), third + loss, "error"},
+		{"a bug", tries, but(script{"reads": "bug", "reads/any": "?? states"}), third + reads + loss, "error"},
 		{"a limit", tries, but(script{"own": "?? depth"}), "own", "INCOMPLETE ?? depth"},
 		{"another promise", tries + "must-hold=grant-exclusion", but(script{"own": "VH"}), third + ", long job", "UNSAFE VH"},
 	})

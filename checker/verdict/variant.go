@@ -44,14 +44,26 @@ func (v variant) forPromise(p *plan.Plan, open promise) variant {
 	return v
 }
 
+func (v variant) effort() plan.Effort {
+	effort := plan.Effort{Budget: v.budget, Headline: true, Sliced: v.Properties != nil}
+	if v.budget != (budget.Size{}) {
+		effort.MaxZonesOfState = budget.ZonesOfState
+	}
+	return effort
+}
+
+// sharedChange returns the change of the variant's first search, whose answer [variant.search] finds in the cache.
+func (v variant) sharedChange() plan.Change {
+	change := plan.ChangeOf(&v.Variation)
+	change.Probe = true
+	return change
+}
+
 // search looks for a violation under all of the check's faults. If that runs out, or finds only a run that
 // does not count, it falls back on few faults.
 func (v variant) search(ctx context.Context, p *plan.Plan) (finding, error) {
 	change := plan.ChangeOf(&v.Variation)
-	effort := plan.Effort{Budget: v.budget, Headline: true, Sliced: v.Properties != nil, MaxZonesOfState: budget.ZonesOfState}
-	if v.budget == (budget.Size{}) {
-		effort.MaxZonesOfState = 0
-	}
+	effort := v.effort()
 
 	searches := &variantSearches{variant: v}
 	whole := searches.try(ctx, p, change, effort)
