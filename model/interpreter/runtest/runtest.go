@@ -6,6 +6,7 @@ import (
 	"math/big"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -92,8 +93,10 @@ func Steps(m *syntax.Model, text string) (all []interpreter.Step) {
 		name, arg, has := strings.Cut(word, ":")
 		step := interpreter.Step{Rule: slices.IndexFunc(m.Rules, func(r *syntax.Rule) bool { return r.Name == name })}
 		if has {
-			var n int64
-			fmt.Sscan(arg, &n)
+			n, err := strconv.ParseInt(arg, 10, 64)
+			if err != nil {
+				panic(err)
+			}
 			step.Args = []int64{n}
 		}
 		all = append(all, step)
