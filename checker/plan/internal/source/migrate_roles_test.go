@@ -3,6 +3,7 @@ package source
 import (
 	"io/fs"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/model/effort"
@@ -19,7 +20,8 @@ func TestReleasedCopiesKeepTheirLastingFaults(t *testing.T) {
 		for _, file := range files {
 			syntax.InspectRules(Load(Origin{Name: file, Fsys: library, File: file}).Model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 				hasRole := r.HasRole("all-renewals") || r.HasRole("all-keep-alives")
-				if hasRole != slices.Contains(lasting, r.Name) {
+				losesOneRenewal := strings.HasSuffix(r.Start.File, "redlock-validity-steps.murphi")
+				if hasRole != (slices.Contains(lasting, r.Name) && !losesOneRenewal) {
 					t.Errorf("%s of %s: %s has the roles %v", file, release, r.Name, r.Ann.Roles)
 				}
 				if hasRole {
