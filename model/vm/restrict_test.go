@@ -65,3 +65,26 @@ func TestRestrictedProgramsHaveTheSameClocks(t *testing.T) {
 		}
 	}
 }
+
+// Each program leaves values in the cache that may be wrong for the next.
+func TestSharedValuesGiveTheSameCode(t *testing.T) {
+	all, _ := workload{file: "ttl.murphi", params: "guard=reject-lower", faults: "crash,loss,restart"}.search(t, 1)
+	values := new(ValueCache)
+	for _, faults := range []string{"none", "loss", "crash,loss,restart"} {
+		m, _, _ := murphi.WithFaults(all.Tree, all.Settings, mustFaults(t, faults))
+		for _, opt := range []Options{{Properties: []string{"no-stale-write"}}, {}, {Symmetry: Off}, {Ranks: Off}, {Generic: true}} {
+			own, err := Compile(m, opt)
+			if err != nil {
+				t.Fatal(err)
+			}
+			opt.Values = values
+			sharing, err := Compile(m, opt)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !slices.Equal(sharing.main.code, own.main.code) {
+				t.Errorf("%s, %+v: the code differs", faults, opt)
+			}
+		}
+	}
+}
