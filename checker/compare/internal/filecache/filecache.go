@@ -165,11 +165,19 @@ func (s *Store) Trim() {
 	}
 }
 
+// compressors are reused, because making one costs more than compressing an entry.
+var compressors = sync.Pool{New: func() any {
+	z, _ := gzip.NewWriterLevel(nil, gzip.BestSpeed) // the level is valid
+	return z
+}}
+
 // encode writes an entry: the magic line, the checksum of the rest, and the rest,
 // compressed: the length of the key, the key, the value.
 func encode(key string, value []byte) []byte {
 	var b bytes.Buffer
-	z := gzip.NewWriter(&b)
+	z := compressors.Get().(*gzip.Writer)
+	defer compressors.Put(z)
+	z.Reset(&b)
 	_, _ = fmt.Fprintf(z, "%d\n%s", len(key), key) // writing to a buffer cannot fail
 	_, _ = z.Write(value)
 	_ = z.Close()
