@@ -56,7 +56,7 @@ var (
 
 // ZonesOfState also ends a timed search behind a default. Each zone of a state is compared with all its
 // others, so two waiters that poll a long lease would take seconds to use up [ExtraClient].
-const ZonesOfState = 800
+var ZonesOfState = 800
 
 // The searches and proofs for any number of clients. All are starred.
 var (
@@ -110,6 +110,9 @@ var (
 	ListedRepair = Of(20_000)
 	// OtherRepair is for another repair under the user's faults.
 	OtherRepair = Of(100_000)
+	// UnlikelyRepair replaces those two in a timed check, or one with many faults. A search there that does
+	// not end quickly seldom ends at all.
+	UnlikelyRepair = Size{States: 20_000, Zones: 10_000}
 	// SecondFinding is for what a repair leaves.
 	SecondFinding = Scaled(200_000)
 	// LongerLease is for a longer lease, with at most one pause and one delay.

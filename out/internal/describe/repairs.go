@@ -47,7 +47,8 @@ func Remedy(m report.Remedy, property string) (Stops, string) {
 	return StopsPerhaps, fmt.Sprintf("%s (no violation in %s states, not decided)", text, report.Number(m.States))
 }
 
-// Remedies groups the repairs by whether they prevent the violation of a property.
+// Remedies groups the repairs by whether they prevent the violation of a property. It omits the undecided
+// ones, which tell a reader nothing.
 func Remedies(r *report.Report, property string) Facts {
 	groups := map[Stops][]string{}
 	for _, m := range r.Remedies {
@@ -61,8 +62,7 @@ func Remedies(r *report.Report, property string) Facts {
 	return Facts{}.
 		With("Would stop:", groups[StopsIt]...).
 		With("Instead:", counterfactualText(r)).
-		With("Would not:", groups[StopsNot]...).
-		With("Unclear:", groups[StopsPerhaps]...)
+		With("Would not:", groups[StopsNot]...)
 }
 
 // counterfactualText says where the schedule diverges under a repair, if it does.

@@ -29,6 +29,7 @@ func (s *Search) AddRemedies(ctx context.Context, original *plan.Plan, r *report
 
 	// The list matters less than the fix, so a new trial may cost only about as much as the verdict.
 	s.reach.Budget = budget.Of(min(max(r.Result.States, budget.ListedRepair.States), s.reach.Budget.States))
+	s.reach.Budget = SideBudget(s.check, s.reach.Budget)
 
 	var firstWorking *report.Counterfactual
 	for set, change := range s.sets(1) {
@@ -56,6 +57,17 @@ func (s *Search) AddRemedies(ctx context.Context, original *plan.Plan, r *report
 	}
 	r.Counterfactual = cmp.Or(r.Counterfactual, firstWorking)
 	return s.err
+}
+
+// SideBudget returns the budget of a repair that is only listed beside the fix. It is the usual one, unless
+// the check is too large for that to be likely to decide anything.
+func SideBudget(check *plan.Plan, usual budget.Size) budget.Size {
+	const fewFaults = 3
+	isLarge := check.Request.Timed || len(check.Settings.Faults) > fewFaults
+	if isUnlimited := usual == (budget.Size{}); isUnlimited || !isLarge {
+		return usual
+	}
+	return budget.UnlikelyRepair
 }
 
 // remedy says what a single candidate does to the violated property and to the others.
