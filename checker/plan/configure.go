@@ -36,21 +36,17 @@ func (t *Target) Prepare(req request.Request) (*Target, request.Request, error) 
 // Plan applies a request to the target. It runs no search, so it leaves any doubts about the config files
 // in the request's Unsettled, and such a plan gets no verdict. A user's request goes through verdict.Plan.
 // Its error is a [*request.RequestError] or a [*request.ModelError].
-func (t *Target) Plan(req request.Request) (*Plan, error) { return t.planAgain(req, nil) }
-
-// planAgain is [Target.Plan]. It first offers the resolved plan to reuse, if that is set, which reports
-// whether it supplied the model.
-func (t *Target) planAgain(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
+func (t *Target) Plan(req request.Request) (*Plan, error) {
 	t, req, err := t.Prepare(req)
 	if err != nil {
 		return nil, err
 	}
-	return t.planPrepared(req, reuse)
+	return t.planPrepared(req)
 }
 
 // planPrepared plans a request whose files are read.
-func (t *Target) planPrepared(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
-	p, err := t.planAsMeant(req, reuse)
+func (t *Target) planPrepared(req request.Request) (*Plan, error) {
+	p, err := t.planAsMeant(req)
 	switch {
 	case errors.As(err, new(*request.ModelError)):
 		return t.planWithPlainTokens(req, err)
@@ -67,10 +63,10 @@ func (t *Target) planPrepared(req request.Request, reuse func(*Plan) bool) (*Pla
 
 // planAsMeant configures a plan for a user's resolved request, together with what follows from its
 // settings. Derived checks inherit the outcome, and imply nothing themselves.
-func (t *Target) planAsMeant(req request.Request, reuse func(*Plan) bool) (*Plan, error) {
+func (t *Target) planAsMeant(req request.Request) (*Plan, error) {
 	configure := func(req request.Request) (*Plan, error) {
 		p := t.blankPlan(req)
-		return p, p.configure(Change{}, reuse)
+		return p, p.configure(Change{}, nil)
 	}
 
 	req, implied := resolve.WithFeatures(t.lock(), req)
@@ -108,7 +104,7 @@ func (t *Target) planWithPlainTokens(req request.Request, invalid error) (*Plan,
 	return nil, invalid
 }
 
-// newPlan makes a plan that shares nothing. Of the change, only the task and the edits of the model count.
+// newPlan makes a plan that has no relatives. Of the change, only the task and the edits of the model count.
 func (t *Target) newPlan(req request.Request, c Change) (*Plan, error) {
 	p := t.blankPlan(req)
 	p.label = c.Task
@@ -124,8 +120,8 @@ func (t *Target) blankPlan(req request.Request) *Plan {
 }
 
 // configure is the stage Plan. It fills in a plan from its target and request, by the three steps
-// of package resolve.
-func (p *Plan) configure(c Change, reuse func(*Plan) bool) error {
+// of package resolve. parent is as for [Plan.findModel].
+func (p *Plan) configure(c Change, parent *family) error {
 	t, req := p.Target, &p.Request
 	if err := t.Err(); err != nil {
 		return err
@@ -146,7 +142,7 @@ func (p *Plan) configure(c Change, reuse func(*Plan) bool) error {
 	}
 	meaning.Describe(&p.Config, lock)
 	p.Typed, p.recipe = meaning.Typed, meaning.Recipe
-	if err := p.reuseOrBuild(reuse, c.Edit); err != nil {
+	if err := p.findModel(parent, c.Edit); err != nil {
 		return err
 	}
 	if why := subject.Refusal(p.Model); why != "" {

@@ -45,7 +45,7 @@ func (p *Plan) With(change Change) (*Plan, error) {
 	derived.probe = change.Probe
 	derived.advisory = change.Advisory
 	derived.onlyHarms = change.OnlyHarms
-	if err := derived.configure(change, (*Plan).adoptRelative); err != nil {
+	if err := derived.configure(change, p.family); err != nil {
 		return nil, err
 	}
 
@@ -155,8 +155,7 @@ func (p *Plan) withSettings(settings murphi.Settings, params map[string]string) 
 }
 
 // Retime returns a plan whose request sets these durations, by flag, instead of
-// those that p's sets. It is usually much cheaper than [verdict.Plan], because it
-// shares p's model and, if p is compiled, its system.
+// those that p's sets.
 func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
 	req := p.Current()
 	req.Params = maps.Clone(req.Params)
@@ -164,27 +163,14 @@ func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
 		delete(req.Params, d.Flag)
 	}
 	req.Params = subject.Merged(req.Params, durations)
-	return p.replan(req, sameFaults)
+	return p.Target.Plan(req)
 }
 
-// SwitchFaults returns a plan for p's request with other Faults. It is usually much
-// cheaper than [verdict.Plan], because it shares most of p's model.
+// SwitchFaults returns a plan for p's request with other Faults.
 func (p *Plan) SwitchFaults(list string) (*Plan, error) {
 	req := p.Current()
 	req.Faults = list
-	return p.replan(req, anyFaults)
-}
-
-// Replan plans another request with the same faults for p's target, and reuses p's model if it fits.
-func (p *Plan) Replan(req request.Request) (*Plan, error) { return p.replan(req, sameFaults) }
-
-func (p *Plan) replan(req request.Request, match faultMatch) (*Plan, error) {
-	return planFrom(p.Target.planAgain, req, func(resolved *Plan) *Plan {
-		if resolved.fits(p, match) {
-			return p
-		}
-		return nil
-	})
+	return p.Target.Plan(req)
 }
 
 // WithDurations returns the check with other durations, by flag. They also go into its request, so

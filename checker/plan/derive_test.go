@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"slices"
 	"sync"
 	"testing"
 
@@ -168,12 +167,13 @@ func TestExtensionThatFailsRefusesTheChange(t *testing.T) {
 	}
 }
 
-func TestEditedModelIsOfferedToNoRelative(t *testing.T) {
+func TestEditedModelIsNotShared(t *testing.T) {
 	edit := func(*syntax.Model, *murphi.Settings) error { return nil }
-	for isEdited, change := range map[bool]plan.Change{false: {Faults: "pause"}, true: {Faults: "pause", Edit: edit}} {
-		derived := plantest.Must(leasePlan("faults=none").With(change))
-		if offered := slices.Concat(derived.Lineages()...); (offered == nil) != isEdited {
-			t.Errorf("edited %t: %d models are offered", isEdited, len(offered))
+	extend := func(*syntax.Model) error { return nil }
+	for i, change := range []plan.Change{{Faults: "pause"}, {Faults: "pause", Edit: edit}, {Faults: "pause", Extend: extend}} {
+		p := leasePlan("faults=none")
+		if got := plantest.Must(p.With(change)).SharesFamily(p); got != (i == 0) {
+			t.Errorf("change %d: shared is %t", i, got)
 		}
 	}
 }

@@ -22,11 +22,12 @@
 // timed one, whose program the compiler calls Bounded, runs in package timed, and a proof in package views.
 // Before any property is reported to hold, crossCheck compares the program with the interpreter.
 //
-// Advice takes dozens of small checks, for which compiling would cost more than searching. So checks
-// that differ only in faults and durations share one type-checked model (family.go) and one program
-// (compile.go), in which each switches off the faults that it lacks. So do the cells of a table, and
-// their proofs. The search for a verdict gets a faster program of its own, and so does an untimed one
-// that passes sharedStates.
+// Advice takes dozens of small checks, for which compiling would cost more than searching. So all checks of
+// the process that differ only in faults and durations share one type-checked model (family.go) and one
+// program (compile.go), in which each switches off the faults that it lacks. The search for a verdict gets a
+// faster program with only its own faults, and so does an untimed one that passes sharedStates. Timed
+// searches and proofs with the same rules share their result (search_once.go). One bounded cache holds all
+// of that (shared.go).
 //
 // A model in Go has a [GoPlan], and no cross-check. Package gosystem takes the place of the parser, the
 // compiler and the interpreter. The search and the renderers are the same.

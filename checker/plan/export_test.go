@@ -2,15 +2,20 @@ package plan
 
 import (
 	"context"
+	"testing"
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
+	"lockcheck/checker/plan/internal/recent"
 	"lockcheck/checker/request"
 )
 
 // The parts that tests need beside package plantest, which imports this one.
 
-const SharedStates = sharedStates
+const (
+	SharedStates = sharedStates
+	SharedBytes  = sharedBytes
+)
 
 var (
 	ShortcutBudget   = shortcutBudget
@@ -30,15 +35,13 @@ func (p *Plan) StateSpaceKey() string                         { return p.searchK
 func (p *Plan) KeepsGraph() bool                              { return p.graph != nil }
 func (p *Plan) SharesFamily(q *Plan) bool                     { return p.family == q.family }
 func (p *Plan) SharesProgram(q *Plan) bool                    { return p.compiled == q.compiled }
-func (p *Plan) FamilyPrograms() int                           { return len(p.family.programs) }
 func (p *Plan) SetVaries()                                    { p.varies = true }
 
-// Lineages returns the plans whose models the relatives of p may adopt.
-func (p *Plan) Lineages() (all [][]*Plan) {
-	for _, l := range p.relatives.lineages.Range {
-		all = append(all, l.(*lineage).plans)
-	}
-	return all
+// UseEmptyCache replaces the cache of the process until a test ends, which must not be parallel.
+func UseEmptyCache(t *testing.T, bytes int64) {
+	usual := shared
+	shared = recent.New(bytes)
+	t.Cleanup(func() { shared = usual })
 }
 
 func (p *Plan) OptionsFor(s Settings) engine.Options { return p.search(s).options() }

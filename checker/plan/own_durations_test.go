@@ -26,6 +26,7 @@ invariant "in-time" !(working & expired);
 `
 
 func TestTimedSearchesOfARowShareOnlyEqualResults(t *testing.T) {
+	plan.UseEmptyCache(t, plan.SharedBytes)
 	cell := plantest.PlanWith(lateUnderDelay, verify.Faults("loss"), func(r *request.Request) { request.SetCell(r, true) })
 	var first *plan.Plan
 	for _, tt := range []struct {

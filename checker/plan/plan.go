@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 	"sync"
-	"sync/atomic"
 
 	"lockcheck/checker"
 	"lockcheck/checker/engine"
@@ -15,7 +14,6 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
 	"lockcheck/model"
-	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
 )
@@ -46,9 +44,8 @@ type Plan struct {
 	family   *family      // of Model
 	graph    *timed.Graph // of the last timed search, until an analysis takes it
 
-	structural map[string]string       // see structure
-	features   []report.ChangedSetting // see [Plan.ImpliedFeatures]
-	isVaried   bool                    // it is the [checker.Variation] of a result
+	features []report.ChangedSetting // see [Plan.ImpliedFeatures]
+	isVaried bool                    // it is the [checker.Variation] of a result
 
 	// Of a derived plan:
 	label     string // of the change that derived it; see Progress.Task
@@ -84,31 +81,8 @@ func (f *fairness) confirmLoop(property string, t *checker.Trace) (*checker.Trac
 	return nil, errors.New(property + " is not a leads-to property with a trace")
 }
 
-// compiled is a program and its cross-check. Plans that share the program share both.
-type compiled struct {
-	program  *vm.Program
-	once     sync.Once
-	err      error
-	proofs   sync.Map // see [search.runCoarse]
-	harmless sync.Map // see [search.runTimedOnce]
-}
-
-// A family is the plans that share one type-checked model, and differ in their faults and
-// durations. Most checks of a table or of the advice have a few thousand states, so compiling
-// costs ten times as much as the search. They therefore share a program that has every fault,
-// and each switches off those that it lacks.
-type family struct {
-	faults murphi.FaultSet // every kind, with the budgets that are written into the model
-
-	mu       sync.Mutex
-	programs map[string]*compiled // by their options; a fault can add a property
-	proofs   sync.Map             // see [Plan.proofCache]
-	timed    atomic.Pointer[Plan] // see [Plan.planTimed]
-}
-
 // relatives are the plans that derive from one request. They may be made and searched concurrently.
 type relatives struct {
-	lineages sync.Map   // *lineage, by what a type-checked model depends on apart from faults
 	progress sync.Mutex // keeps the reports of their searches from overlapping
 	known    string     // see [request.Progress]; guarded by progress
 }
@@ -118,13 +92,6 @@ func (p *Plan) SetKnown(lines string) {
 	p.relatives.progress.Lock()
 	defer p.relatives.progress.Unlock()
 	p.relatives.known = lines
-}
-
-// A lineage holds the plans whose models a relative may adopt. It is locked while a model is
-// chosen or built, so that concurrent probes of one repair type-check it once.
-type lineage struct {
-	sync.Mutex
-	plans []*Plan
 }
 
 func (p *Plan) built() resolve.Built { return resolve.Built{Model: p.Model, Settings: p.Settings} }

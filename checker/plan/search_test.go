@@ -53,9 +53,9 @@ func TestTimedCheckIsNeverSearchedWithoutStalls(t *testing.T) {
 	}
 }
 
-// Only a proof of the whole program is kept for the plan's relatives.
-func TestViolationWithoutStallsIsSearchedAgain(t *testing.T) {
-	for lock, want := range map[string]string{"ttl-fencing": "safe 1", "ttl": "unsafe 2"} {
+func TestSearchWithoutStallsRunsOnce(t *testing.T) {
+	plan.UseEmptyCache(t, plan.SharedBytes)
+	for lock, want := range map[string]string{"ttl-fencing": "safe 1", "ttl": "unsafe 1"} {
 		p, searches := libraryPlan(lock, "faults=pause"), 0
 		ctx := request.WithSearchHook(t.Context(), func(ctx context.Context) context.Context {
 			searches++

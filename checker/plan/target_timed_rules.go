@@ -11,11 +11,11 @@ import (
 // Its clients may still leave, or their next job would hide a stuck lock.
 func (t *Target) WithTimedRules() *Target {
 	t.timedRules.Do(func() {
-		m := t.Peek().Clone()
-		SetTimingConstant(m)
-		keepLeaving(m)
-		t.timedRules.target = t.withModel(m)
-		t.timedRules.target.hasTimedRules = true
+		edited := t.forEdit("timed rules")
+		edited.hasTimedRules = true
+		SetTimingConstant(edited.Peek())
+		keepLeaving(edited.Peek())
+		t.timedRules.target = edited
 	})
 	return t.timedRules.target
 }

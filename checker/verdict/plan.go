@@ -11,15 +11,6 @@ import (
 // [*request.RequestError] or a [*request.ModelError]. One about a value in a config file also wraps a
 // [*report.SourceError].
 func Plan(t *plan.Target, req request.Request) (*plan.Plan, error) {
-	return planWith((*plan.Target).Plan, t, req)
-}
-
-// PlanOn is [Plan] for one of many checks, which takes over a model that the planner keeps.
-func PlanOn(planner *plan.Planner, t *plan.Target, req request.Request) (*plan.Plan, error) {
-	return planWith(planner.Plan, t, req)
-}
-
-func planWith(apply func(*plan.Target, request.Request) (*plan.Plan, error), t *plan.Target, req request.Request) (*plan.Plan, error) {
 	if request.HasConfig(&req) {
 		var err error
 		if _, req, err = t.Prepare(req); err != nil {
@@ -27,7 +18,7 @@ func planWith(apply func(*plan.Target, request.Request) (*plan.Plan, error), t *
 		}
 	}
 
-	p, err := apply(t, Settle(req))
+	p, err := t.Plan(Settle(req))
 	if err != nil {
 		return nil, err
 	}
@@ -44,9 +35,9 @@ func Resolve(t *plan.Target, req request.Request) (request.Request, error) {
 	return Settle(req), nil
 }
 
-// Replan is [plan.Plan.Replan] for a request that may have requirements.
+// Replan plans a changed copy of p's request, whose doubts are settled already.
 func Replan(p *plan.Plan, req request.Request) (*plan.Plan, error) {
-	q, err := p.Replan(req)
+	q, err := p.Target.Plan(req)
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,6 @@ func (b *Batch) addLimit(ctx context.Context, query LimitQuery, share request.Li
 	if err != nil {
 		return err
 	}
-	defer b.planner.Release(p)
 	p.Request.Workers = share.Workers
 	p.Request.Memory = share.Memory
 	return advice.AddMargin(ctx, p, query.Result.Report)

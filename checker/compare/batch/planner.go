@@ -16,19 +16,10 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// planBytes is roughly the memory of a compiled library model.
-const planBytes = 2 << 20
-
-// A planner opens the models of checks, each once, and makes their plans.
+// A planner opens the models of checks, each once.
 type planner struct {
-	plan.Planner
-
 	mu      sync.Mutex
 	targets map[string]*plan.Target
-}
-
-func newPlanner(memory int64) *planner {
-	return &planner{Planner: plan.Planner{Capacity: int(max(memory/planBytes, 2))}, targets: map[string]*plan.Target{}}
 }
 
 // targetName returns a check's library name, or the path of its model, which a
@@ -103,16 +94,10 @@ func (pl *planner) target(c *suite.Check) (*plan.Target, error) {
 	return t, nil
 }
 
-// Reuse lets the batch take over the models of some plans, before it runs. The caller must not use
-// the plans afterwards.
-func (b *Batch) Reuse(plans []*plan.Plan) {
-	for _, p := range plans {
-		b.planner.targets[p.Target.Name] = p.Target
-		b.planner.Release(p)
-	}
-}
+// Reuse lets the batch take over a target that is open already, before it runs.
+func (b *Batch) Reuse(t *plan.Target) { b.planner.targets[t.Name] = t }
 
-// plan returns a plan for a job, which is the caller's until it releases it.
+// plan returns a plan for a job.
 func (b *Batch) plan(j *job) (*plan.Plan, error) {
 	c := &b.checks[j.checks[0]]
 	t, err := b.planner.target(c)
@@ -138,7 +123,7 @@ func (b *Batch) plan(j *job) (*plan.Plan, error) {
 	if b.opt.Baseline && t.AsksForProof(&req) { // a baseline stores each property that holds
 		req.GatesLiveness = true
 	}
-	return verdict.PlanOn(&b.planner.Planner, t, req)
+	return verdict.Plan(t, req)
 }
 
 // sharedFlags returns the flags that the check of a suite need not use: all but its own durations. It may

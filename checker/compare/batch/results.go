@@ -184,7 +184,6 @@ func (b *Batch) retain(r *report.Report, j *job, record *verdict.Record) (*repor
 		if err != nil {
 			panic(err)
 		}
-		defer b.planner.Release(p)
 		final, err := record.Restore(p)
 		if err != nil {
 			panic(err)

@@ -77,7 +77,6 @@ func (b *Batch) validate(j *job, c *suite.Check) suite.ErrorList {
 		j.badFiles = e.InConfig
 		return suite.ErrorList{e}
 	}
-	defer b.planner.Release(p)
 	j.origins = p.Request.Origins
 	return validateExpected(c, p)
 }

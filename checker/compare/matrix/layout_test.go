@@ -99,9 +99,6 @@ func TestNamedLockHasOneRowWithItsOwnGuard(t *testing.T) {
 	if row := table.Rows[0]; len(table.Rows) != 1 || row.Guard != "" || row.Backend == "" || row.Configured || row.Workload != "write" || table.Notes != nil {
 		t.Errorf("got %+v and the notes %q", table.Rows, table.Notes)
 	}
-	if len(table.plans) != 1 {
-		t.Errorf("the cells can reuse %d plans", len(table.plans))
-	}
 	for _, check := range table.Suite.Checks {
 		if len(check.Request.Params) > 0 || !check.Request.Quick || check.At.File != "" {
 			t.Errorf("got %+v", check)

@@ -64,9 +64,8 @@ type Table struct {
 	columns   []*column
 	rows      []*row
 	faults    faultSets
-	plans     []*plan.Plan // made to validate the rows; the cells reuse their models
-	durations []string     // the flags of the request that only a timed check uses
-	reduced   []string     // protocols that have a small cluster
+	durations []string // the flags of the request that only a timed check uses
+	reduced   []string // protocols that have a small cluster
 
 	shortfallNote string // that of Notes which is about the searches that ran out
 }
@@ -327,15 +326,11 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 // givesLease reports whether the lease of a plan is the user's, and not a default of the library.
 func givesLease(p *plan.Plan) bool { return !p.Library || p.Given(p.FlagOf("lease")) }
 
-// plan plans a cell, and keeps the plan unless the table has the whole library.
+// plan plans a cell.
 func (t *Table) plan(target *column, c *cell) (*plan.Plan, error) {
 	req := c.request.Request
 	req.Unsettled = nil // this plan gives no verdict, and the table may not even have the cell
-	p, err := verdict.Plan(target.Target, req)
-	if err == nil && t.Selected {
-		t.plans = append(t.plans, p)
-	}
-	return p, err
+	return verdict.Plan(target.Target, req)
 }
 
 // addCells gives a row a cell for each set of faults, and one for slow work.

@@ -87,9 +87,6 @@ func TestLibraryHasEveryProtocolAndNoLimit(t *testing.T) {
 	if hasNote(table, "Left out") || !hasNote(table, "Where one fault suffices") {
 		t.Errorf("got the notes %q", table.Notes)
 	}
-	if table.plans != nil {
-		t.Errorf("it keeps %d plans in memory", len(table.plans))
-	}
 	if !slices.Contains(table.reduced, "redlock") || slices.Contains(table.reduced[1:], table.reduced[0]) {
 		t.Errorf("these have a small cluster: %q", table.reduced)
 	}

@@ -197,11 +197,11 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, byKey, planner := make([]string, len(draws)), map[string]string{}, plan.Planner{Capacity: 100}
+	outcomes, byKey := make([]string, len(draws)), map[string]string{}
 	var entries []string
 	for i, d := range draws {
 		checked := clitest.Run(t, append([]string{"check", "--json"}, d.args()...)...)
-		p, err := verdict.PlanOn(&planner, target, d.request())
+		p, err := verdict.Plan(target, d.request())
 		if (err != nil) != (checked.Exit == cli.ExitUsage) {
 			t.Errorf("%s: check says %q, the API %v", d.args(), checked.Err, err)
 		}
@@ -234,7 +234,6 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 				t.Errorf("%s is printed as %s:\n got %s\nwant %s", d.args(), command, got, want)
 			}
 		}
-		planner.Release(p)
 		same(r.Command, decode[outcome](t, r.Command, clitest.Run(t, append([]string{"check", "--json"}, shellWords(r.Command)...)...)))
 
 		agreeInTable(t, d, want)

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
@@ -36,6 +37,7 @@ type Lock struct {
 	Checksum string
 	PartsOf  string   // the release that supplies the library's parts; empty for today's
 	Plain    []string // the ordinal types that are plain ranges in its checks, sorted
+	Edits    []string // what was changed in Model since it was parsed
 
 	released  map[string]bool // see releasedSources
 	described *specs.Entry    // of a user's model; a pointer, so that a Lock is cheap to copy
@@ -98,6 +100,15 @@ func Checksum(m *syntax.Model) string {
 		h.Write(append([]byte(s.Text), 0))
 	}
 	return hex.EncodeToString(h.Sum(nil))
+}
+
+// Identity is the same for two locks only if their models are, and their warnings name the same files.
+func (l *Lock) Identity() string {
+	identity := fmt.Appendf(nil, "%s %t %q %q %q", l.Checksum, l.Entry != nil, l.Dir, l.Plain, l.Edits)
+	for _, s := range l.Model.Sources {
+		identity = fmt.Appendf(identity, " %q %t", s.Name, s.Library)
+	}
+	return string(identity)
 }
 
 // PlainDecls returns the declarations of the lock's plain types in a copy of its model.
