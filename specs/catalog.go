@@ -90,6 +90,22 @@ func Find(name string) (e Entry, found bool) {
 	return Entry{}, false
 }
 
+// Pretested returns the entries of a spec that have [Entry.Pretested].
+func Pretested(spec string) (found []Entry) {
+	for _, file := range catalog() {
+		if !strings.Contains(file.text, "spec: "+spec) {
+			continue
+		}
+		entries, _ := file.entries()
+		for _, e := range entries {
+			if e.Pretested && e.Spec == spec {
+				found = append(found, e)
+			}
+		}
+	}
+	return found
+}
+
 // decodeEntries reads a catalogue file, which has one YAML document per entry.
 func decodeEntries(file, text string) ([]Entry, error) {
 	var all []Entry

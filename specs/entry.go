@@ -53,6 +53,10 @@ type Entry struct {
 	// Properties are checked by default; empty: the spec's defaults.
 	Properties []string `yaml:"properties"`
 
+	// Pretested lets a check skip its searches for a third client and a stuck lock. The test of package
+	// checker/verdict/pretested makes them instead, and fails if they find a harm. It is not inherited.
+	Pretested bool `yaml:"pretested"`
+
 	// DefaultsWith lists defaults that depend on other parameters. The first entry of a file
 	// states them for all.
 	DefaultsWith []ConditionalDefault `yaml:"defaults-with"`

@@ -145,7 +145,7 @@ func (b adviceBuilder) addAdvice(ctx context.Context) error {
 // that client, such a harm is the verdict instead.
 func (b adviceBuilder) addExtraClient(ctx context.Context, check *plan.Plan) (err error) {
 	r := b.report
-	if r.Result.Verdict != checker.Safe || r.Exposure == nil || plan.AnswersAnyClients(r.Result) || verdict.TriesThirdClient(b.plan) {
+	if r.Result.Verdict != checker.Safe || r.Exposure == nil || plan.AnswersAnyClients(r.Result) || verdict.AnswersForThirdClient(b.plan) {
 		return nil
 	}
 	r.Exposure.ExtraClient, err = exposure.WithExtraClient(ctx, check)

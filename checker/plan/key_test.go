@@ -58,12 +58,12 @@ func TestKeyHoldsTheProductsLimits(t *testing.T) {
 // Each pair configures the same model, but only one of the two may have a gap or a hidden violation.
 func TestKeyHoldsWhatAVerdictAsks(t *testing.T) {
 	key := func(keepsData bool) string {
-		return verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), func(r *request.Request) { r.MustKeepData = keepsData }))
+		return verdict.Key(plantest.PlanWith("zkqueue-no-recheck", verify.Faults("crash"), func(r *request.Request) { r.MustKeepData = keepsData }))
 	}
 	if key(true) == key(false) {
 		t.Error("a gate on data has the key of a plain check")
 	}
-	if verdict.Key(plantest.PlanWith("zkqueue", verify.Faults("crash"), verify.Param("clients", 2))) == key(false) {
+	if verdict.Key(plantest.PlanWith("zkqueue-no-recheck", verify.Faults("crash"), verify.Param("clients", 2))) == key(false) {
 		t.Error("stated clients have the key of the default ones")
 	}
 }

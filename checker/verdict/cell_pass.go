@@ -88,13 +88,16 @@ func (c *Cell) searchStuckLock() []FollowUp {
 	if !c.mayGetStuck {
 		return nil
 	}
-	req := c.fullRequest()
-	req.MustRecover = true
+	req := c.Request // a timed search cannot find a stuck lock, so it may stop as early as before
 	if c.goals != nil {
+		req = c.fullRequest()
 		req.Properties = c.goals
 		req.Invariants = nil
+		req.MaxStates = cmp.Or(c.GivenStates, budget.CellHarm.States)
+	} else if p := c.planFor(req); p == nil || !triesStuckLock(p) {
+		return nil
 	}
-	req.MaxStates = cmp.Or(c.GivenStates, budget.CellHarm.For(c.goals == nil))
+	req.MustRecover = true
 	return c.followUp(req, func(result *report.Compared) {
 		if result.Report == nil {
 			c.Result.Pending = cmp.Or(c.Result.Pending, notDecided([]string{words.Recoverable}, result))

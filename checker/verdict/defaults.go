@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/pretested"
 )
 
 // A request's defaults may hide a violation from its own search. This file tries what they leave out.
@@ -22,9 +23,9 @@ type requestDefault struct {
 // defaults are in the order in which they are searched. A violation behind one of them is the verdict,
 // whereas a long job gives a gap. A search that runs out leaves a [checker.Shortfall].
 var defaults = []requestDefault{
-	{hidesThirdClient, searchThirdClient}, // unless --clients
+	{TriesThirdClient, searchThirdClient}, // unless --clients
 	{hidesFencedReads, searchFencedReads}, // unless --workload
-	{hidesStuckLock, searchStuckLock},     // unless --property
+	{triesStuckLock, searchStuckLock},     // unless --property
 }
 
 // jobTime comes after those, unless the request has --job-time.
@@ -103,4 +104,9 @@ func (open promise) among(checked []string) []string {
 }
 
 // TriesThirdClient reports whether the plan's verdict includes a short search with three clients.
-func TriesThirdClient(p *plan.Plan) bool { return hidesThirdClient(p) }
+func TriesThirdClient(p *plan.Plan) bool { return hidesThirdClient(p) && !pretested.Covers(p) }
+
+func triesStuckLock(p *plan.Plan) bool { return hidesStuckLock(p) && !pretested.Covers(p) }
+
+// AnswersForThirdClient reports whether advice need not try a third client, because the verdict or the library's test does.
+func AnswersForThirdClient(p *plan.Plan) bool { return hidesThirdClient(p) }

@@ -18,7 +18,8 @@
 //  7. Whether the searches have tested the request, with an unreached hazard or clock jump: findGaps.
 //  8. A third client, fenced reads, a stuck lock and a long job: the table in defaults.go.
 //
-// [Try] stops after the sixth.
+// [Try] stops after the sixth. For a few locks of the library, the test of package pretested stands in for
+// the third client and the stuck lock.
 //
 // With --outage or --max-failover, package availability follows, and asks package takeover about a user's
 // model. A search that ends at one of our budgets continues in package fallback. Package assumption tells

@@ -16,6 +16,7 @@ contrasts:
 conditions:
   - {faults: [restart, failover], assumes: the cluster keeps its data}
 verdict: unsafe
+pretested: true
 recipe: etcd-go
 token: Use the create revision of your own key as the token.
 repairs:

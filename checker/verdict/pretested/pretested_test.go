@@ -1,0 +1,194 @@
+package pretested_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict"
+	"lockcheck/checker/verdict/pretested"
+	"lockcheck/checker/verify/plantest"
+	"lockcheck/model/effort"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// further is how many times as far the test searches as a check does.
+const further = 10
+
+// searchFurther makes every check run the searches for a third client and a stuck lock, with larger budgets.
+func searchFurther(t *testing.T) {
+	pretested.CoverNothing(t)
+	for _, size := range []*budget.Size{&budget.ExtraClient, &budget.StuckLock, &budget.Recovery, &budget.StuckRun} {
+		usual := *size
+		*size = budget.Size{States: further * usual.States, Zones: further * usual.Zones}
+		t.Cleanup(func() { *size = usual })
+	}
+	usual := budget.ZonesOfState
+	budget.ZonesOfState *= further
+	t.Cleanup(func() { budget.ZonesOfState = usual })
+}
+
+// hiddenHarm returns what only the further searches of a check find, or "".
+func hiddenHarm(t *testing.T, p *plan.Plan) string {
+	p.Request.MustKeepData, p.Request.MustRecover = true, true // so that they run beside a lesser harm too
+	p.Request.Quick = true
+	final, err := verdict.Check(t.Context(), p, verdict.Question{OnlyVerdict: true, WithoutJobTime: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	res := final.Report().Result
+	switch {
+	case res.Varied != nil:
+		return fmt.Sprint(res.Violated(), " with ", res.Varied.Flags)
+	case slices.ContainsFunc(res.Gaps, func(gap checker.Gap) bool { return gap.Kind == checker.GapStuck }):
+		return "a stuck run that the durations may allow"
+	case res.CutShort():
+		return "a search that was cut short"
+	}
+	return ""
+}
+
+// sampleOfDurations returns a timed check in which some durations are random.
+func sampleOfDurations(random *rand.Rand, target *plan.Target, faults string) *plan.Plan {
+	values := []string{"100ms", "1s", "3s", "8s", "20s", "45s", "2m"}
+	for {
+		req := request.Request{Faults: faults, Timed: true, Params: map[string]string{}}
+		for _, d := range murphi.Durations(target.Peek()) {
+			if random.IntN(4) == 0 {
+				req.Params[d.Flag] = values[random.IntN(len(values))]
+			}
+		}
+		// A duration may contradict another, or turn on a feature and so make it another lock.
+		if p, err := verdict.Plan(target, req); err == nil && pretested.Covers(p) {
+			return p
+		}
+	}
+}
+
+// checksOf returns a check of an entry under each set of faults that is covered: untimed, with its default
+// durations, and with random ones.
+func checksOf(t *testing.T, name string) (checks []*plan.Plan) {
+	target := plantest.Must(plan.Library(name))
+	sets := append([]string{"none", "", "all"}, target.Peek().FaultKinds()...)
+	for _, kind := range pretested.TriedOnce {
+		sets = append(sets, kind+"=1")
+	}
+
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, faults := range sets {
+		for _, isTimed := range []bool{false, true} {
+			p := plantest.Must(verdict.Plan(target, request.Request{Faults: faults, Timed: isTimed}))
+			if !pretested.Covers(p) {
+				t.Fatalf("%s is not covered", p.Command())
+			}
+			checks = append(checks, p)
+		}
+		checks = append(checks, sampleOfDurations(random, target, faults))
+	}
+	return checks
+}
+
+func TestFurtherSearchesFindNothingInPretestedLocks(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	var checks []*plan.Plan
+	for _, entry := range plantest.Must(specs.Entries()) {
+		if entry.Pretested {
+			checks = append(checks, checksOf(t, entry.Name)...)
+		}
+	}
+	if checks == nil {
+		t.Fatal("no entry is pretested")
+	}
+
+	searchFurther(t)
+	for i, p := range checks {
+		checks[i] = nil // its graph is large
+		t.Run(p.Command(), func(t *testing.T) {
+			t.Parallel()
+			if harm := hiddenHarm(t, p); harm != "" {
+				t.Errorf("the entry must not be pretested: its checks would miss %s", harm)
+			}
+			*p = plan.Plan{}
+		})
+	}
+}
+
+func TestFurtherSearchesFindWhatOtherLocksHide(t *testing.T) {
+	searchFurther(t)
+	for name, req := range map[string]request.Request{
+		"redisson":           {Faults: "loss", Timed: true},
+		"zkqueue-no-recheck": {Faults: "crash"},
+	} {
+		p := plantest.Must(verdict.Plan(plantest.Must(plan.Library(name)), req))
+		if hiddenHarm(t, p) == "" {
+			t.Errorf("%s could be pretested", p.Command())
+		}
+	}
+}
+
+func TestOnlyTestedChecksAreCovered(t *testing.T) {
+	type params = map[string]string
+	for _, c := range []struct {
+		lock string
+		req  request.Request
+		want bool
+	}{
+		{"zkqueue-fencing", request.Request{}, true},
+		{"zkqueue-fencing", request.Request{Faults: "all"}, true},
+		{"zkqueue-fencing", request.Request{Faults: "none"}, true},
+		{"zkqueue-fencing", request.Request{Faults: "loss"}, true},
+		{"zkqueue-fencing", request.Request{Pause: "5s", Params: params{"session-timeout": "10s"}}, true},
+		{"zookeeper", request.Request{Pause: "8s", Params: params{"job-time": "20s"}}, true},
+		{"zkqueue", request.Request{Fencing: true}, true},
+		{"zkqueue", request.Request{Params: params{"guard": "reject-lower"}}, true},
+
+		{"zkqueue-fencing", request.Request{Faults: "loss,crash"}, false},
+		{"zkqueue-fencing", request.Request{Faults: "loss=1"}, false},
+		{"zkqueue-fencing", request.Request{Faults: "pause=2"}, false},
+		{"zkqueue-fencing", request.Request{Pause: "5s", Delay: "1s"}, false},
+		{"zkqueue-fencing", request.Request{Params: params{"recheck": "no"}}, false},
+		{"zkqueue-fencing", request.Request{Params: params{"workload": "rmw"}}, false},
+		{"zkqueue-fencing", request.Request{Properties: []string{"fifo"}}, false},
+		{"zkqueue-fencing", request.Request{MustHold: []string{"fifo"}}, false},
+		{"zkqueue-fencing", request.Request{Invariants: []string{"true"}}, false},
+		{"zkqueue-fencing", request.Request{Fair: true}, false},
+		{"zkqueue-in-store", request.Request{}, false},
+		{"curator", request.Request{Fencing: true}, false},
+		{"etcd-left-behind", request.Request{}, false},
+		{"redisson", request.Request{}, false},
+	} {
+		p := plantest.Must(verdict.Plan(plantest.Must(plan.Library(c.lock)), c.req))
+		if got := pretested.Covers(p); got != c.want {
+			t.Errorf("%s: covered is %t", p.Command(), got)
+		}
+	}
+}
+
+func TestCopyOfPretestedLockIsNotCovered(t *testing.T) {
+	library := plantest.Must(plan.Library("etcd"))
+	file := filepath.Join(t.TempDir(), "etcd.murphi")
+	text := "--! based-on etcd\n" + library.Peek().Sources[0].Text
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if p := plantest.Must(verdict.Plan(plantest.Must(plan.Open(file)), request.Request{})); pretested.Covers(p) {
+		t.Error("a user's copy is covered")
+	}
+}
+
+func TestCoveredResultClaimsNeitherSearch(t *testing.T) {
+	p := plantest.Must(verdict.Plan(plantest.Must(plan.Library("zkqueue-fencing")), request.Request{Faults: "crash", Timed: true}))
+	res := plantest.Must(plantest.Check(t.Context(), p)).Result
+	if res.Verdict != checker.Safe || res.SoughtStuckLock || res.Shortfalls != nil || verdict.TriesThirdClient(p) {
+		t.Errorf("got %v, with the shortfalls %v; a stuck lock was sought: %t", res.Verdict, res.Shortfalls, res.SoughtStuckLock)
+	}
+}
