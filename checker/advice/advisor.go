@@ -57,8 +57,8 @@ func withoutFaults(c *plan.Plan) *plan.Plan {
 
 // Example returns a run that illustrates the SAFE result r, as a property of kind
 // [report.Example], or nil if it finds none. It prefers the race that breaks the
-// protocol without its safeguard, and falls back on a shortest run to a cover. It
-// sets r.Timers for a timed run.
+// protocol without its safeguard, and falls back on a shortest run to a rejected write
+// or to a cover. It sets r.Timers for a timed run.
 func Example(ctx context.Context, p *plan.Plan, r *report.Report) (*checker.PropertyResult, error) {
 	ctx, cancel := plan.WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()

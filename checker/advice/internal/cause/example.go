@@ -45,12 +45,12 @@ func Example(ctx context.Context, check *plan.Plan, r *report.Report, fallback f
 	if scheduled := fallback(); scheduled != nil {
 		return scheduled, nil
 	}
-	withFault, err := runToGoal(ctx, check, goals, effort)
+	withFault, err := runToGoal(ctx, check, addFaultObserver, goals, effort)
 	return cmp.Or(withFault, example), err
 }
 
-// usualExample returns a race that the lock survives, or else the result of fallback, or else a run to a
-// cover. The covers are about stale writes, so a request for other properties gets a handover instead.
+// usualExample returns a race that the lock survives, or else the result of fallback, a rejected write or a
+// run to a cover. The last two are about stale writes, so a request for other properties gets a handover instead.
 func usualExample(ctx context.Context, check *plan.Plan, r *report.Report, effort plan.Effort, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
 	asked := check.Request.Properties
 	ignoresData := len(asked) > 0 && !slices.ContainsFunc(check.Properties, words.LosesData)
@@ -81,6 +81,9 @@ func usualExample(ctx context.Context, check *plan.Plan, r *report.Report, effor
 		if example := handover(ctx, check); example != nil {
 			return example, nil
 		}
+	}
+	if example, err := rejectedWrite(ctx, check, effort); example != nil || err != nil {
+		return example, err
 	}
 	return coverExample(ctx, check, r.Result.Covers, effort)
 }

@@ -22,7 +22,7 @@ var (
 	faultInvariants string
 )
 
-// A goal is a kind of run: one that violates an invariant of the observer.
+// A goal is a kind of run: one that violates an invariant of an observer.
 type goal struct{ invariant, name string }
 
 // missingGoals returns the runs that would illustrate a timed check better than example, the best first.
@@ -47,14 +47,14 @@ func missingGoals(check *plan.Plan, r *report.Report, example *checker.PropertyR
 	return nil
 }
 
-// runToGoal returns a shortest timed run to the first of the goals that it can reach, or nil.
-func runToGoal(ctx context.Context, check *plan.Plan, goals []goal, effort plan.Effort) (*checker.PropertyResult, error) {
+// runToGoal returns a shortest run to the first of an observer's goals that it can reach, or nil.
+func runToGoal(ctx context.Context, check *plan.Plan, addObserver func(m *syntax.Model, client string), goals []goal, effort plan.Effort) (*checker.PropertyResult, error) {
 	believes := subject.Believes(check.Model)
 	if believes == nil {
 		return nil, nil
 	}
 	extend := func(m *syntax.Model) error {
-		addFaultObserver(m, believes.Params[0].Type.String())
+		addObserver(m, believes.Params[0].Type.String())
 		return nil
 	}
 
@@ -74,9 +74,11 @@ func runToGoal(ctx context.Context, check *plan.Plan, goals []goal, effort plan.
 		if err != nil {
 			return nil, err
 		}
-		times := retell.SlowTimes(run, check.Settings.Delay)
-		if times == nil {
-			times = found.Trace.Times
+		times := found.Trace.Times
+		if times != nil {
+			if slow := retell.SlowTimes(run, check.Settings.Delay); slow != nil {
+				times = slow
+			}
 		}
 		trace := engine.NewRunJudge(check.Properties, check.TraceOptions()).Tell(run, times)
 		return &checker.PropertyResult{Name: goal.name, Kind: report.Example, Depth: len(trace.Steps), Trace: trace}, nil
