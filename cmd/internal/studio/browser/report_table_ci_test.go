@@ -34,6 +34,10 @@ func TestRedCellOpensItsCounterexample(t *testing.T) {
 	b.says(":modal h2", "ttl-fencing under failover")
 	b.until(`/VIOLATION/i.test(document.querySelector(":modal svg").textContent)`)
 	b.shoot("table-cell")
+	b.do(chromedp.EmulateViewport(1280, 300))
+	b.press(" ")
+	b.until(`document.querySelector(":modal")?.scrollTop > 0`)
+	b.resize(usual)
 	for range 5 {
 		if b.press(kb.Tab); value[bool](b, `document.activeElement.closest("table") !== null`) {
 			t.Error("the focus went behind the open cell")
