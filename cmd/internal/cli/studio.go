@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"os"
 	"runtime"
-	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -26,9 +25,6 @@ type studioOptions struct {
 	noOpen bool
 	export string
 }
-
-// usualListen is where the studio is, if nobody else is there.
-const usualListen = "127.0.0.1:8642"
 
 func (a *app) studioCommand() *cobra.Command {
 	o := &studioOptions{}
@@ -58,7 +54,7 @@ func (a *app) studioCommand() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.listen, "listen", usualListen, "serve at `HOST:PORT`; port 0 picks a free port")
+	f.StringVar(&o.listen, "listen", loopbackAddress(usualPort), "serve at `HOST:PORT`; port 0 picks a free port")
 	f.BoolVar(&o.noOpen, "no-open", false, "do not start a browser")
 	f.StringVar(&o.export, "export", "", "write the page into `DIR`, which must not exist, and exit")
 	return cmd
@@ -66,10 +62,7 @@ func (a *app) studioCommand() *cobra.Command {
 
 // runStudio serves until Ctrl-C.
 func (a *app) runStudio(o *studioOptions, chosen bool) error {
-	l, err := net.Listen("tcp", o.listen)
-	if errors.Is(err, syscall.EADDRINUSE) && !chosen {
-		l, err = net.Listen("tcp", "127.0.0.1:0")
-	}
+	l, err := a.listenForStudio(o.listen, chosen)
 	if err != nil {
 		return fmt.Errorf("--listen %s: %w", phrase.Quote(o.listen), listenReason(err))
 	}
