@@ -17,6 +17,7 @@ var inPageTerms = strings.NewReplacer(
 	"use --deadlock off", "add a line to the spec that says when: `cover \"done\" CONDITION; --! final`",
 	"add --job-time with", "set “Job time” to",
 	"Give yours with --job-time.", "Enter yours as “Job time”.",
+	"select other properties with --property", "check it on the command line, and select other properties with --property",
 	"raise --max-states", smallerCheck+"--max-states",
 	"raise --max-depth", smallerCheck+"--max-depth",
 	"raise --memory", smallerCheck+"--memory",

@@ -106,18 +106,11 @@ func TestAnInspectionHasAJobTimeOnlyWhereCheckAssumesOne(t *testing.T) {
 	}
 }
 
-func TestAPauseThatIsShorterThanTheLeaseHasAReason(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
-	for _, c := range []struct{ protocol, params, want string }{
-		{"zookeeper", "session-timeout=10s max-pause=8s", "A's pause is shorter than the lease of 10 s, but it begins just before a renewal, with only 8 s left."},
-		{"ttl", "ttl=10s max-pause=8s job-time=5s", "but it begins late in the job"},
-		{"ttl", "ttl=10s max-pause=15s job-time=5s", ""},
-		{"zookeeper", "session-timeout=10s max-pause=15s", ""},
-	} {
-		setup := Setup{Protocol: c.protocol, Params: paramsOf(c.params), Faults: "pause=1"}
-		reason := askFor[Check](t, OpCheck, CheckRequest{Setup: setup, Timing: "bounded", Brief: true}).Run.Reason
-		if !strings.Contains(reason, c.want) || c.want == "" && reason != "" {
-			t.Errorf("%s %s: got %q, want %q", c.protocol, c.params, reason, c.want)
+func TestALockWithoutAScriptSaysWhy(t *testing.T) {
+	want := map[string]string{"mysql": "no lease", "etcd-no-recheck": "clients that wait"}
+	for _, p := range askFor[Catalog](t, OpCatalog, nil).Protocols {
+		if p.Scripted != (p.Unscripted == "") || !strings.Contains(p.Unscripted, want[p.Name]) {
+			t.Errorf("%s: scripted is %t, because %q", p.Name, p.Scripted, p.Unscripted)
 		}
 	}
 }

@@ -76,9 +76,18 @@ type Run struct {
 	Moments    []Moment        `json:"moments"`          // by state, the start first
 	Writes     []Write         `json:"writes"`           // in the order in which storage judges them
 	Violations []Violation     `json:"violations"`
-	Bars       []out.Bar       `json:"bars,omitempty"` // leases, renewals and faults, where time passes
-	Ends       string          `json:"ends"`           // why nothing follows
-	Alt        string          `json:"alt"`            // the run in words, for screen readers
+	Bars       []out.Bar       `json:"bars,omitempty"`  // leases, renewals and faults, where time passes
+	Waits      []out.Bar       `json:"waits,omitempty"` // those of Bars that hold a client up after its pause, as Reason says
+	Jump       *HarmlessJump   `json:"jump,omitempty"`
+	Ends       string          `json:"ends"` // why nothing follows
+	Alt        string          `json:"alt"`  // the run in words, for screen readers
+}
+
+// HarmlessJump is a clock jump of a script that is too short to end a lease. A model has no step for it.
+type HarmlessJump struct {
+	Step  int      `json:"step"`            // after which it happens
+	Says  string   `json:"says"`            // as for a step
+	Nodes []string `json:"nodes,omitempty"` // of a quorum: those whose clocks jump
 }
 
 // Moment is what counters and status show after a step.
@@ -198,6 +207,8 @@ type Check struct {
 	Meanings map[string]string `json:"meanings"` // of the checked properties, by name
 	Caveats  []string          `json:"caveats"`  // what the verdict does not cover
 
+	// Failures marks the places in a source at which a counterexample meets a run-time error or a false assertion.
+	Failures []Diagnostic `json:"failures,omitempty"`
 	// Shortest says that no run with fewer steps than Run violates its property.
 	Shortest bool `json:"shortest,omitempty"`
 	// Example is, if possible, the run that breaks the lock without its safeguard.
@@ -350,13 +361,14 @@ type Code struct {
 // Language is one in which there is code for a lock.
 type Language struct {
 	Name      string `json:"name"`
-	IsGeneric bool   `json:"isGeneric,omitempty"` // there is only the version check, although the lock has other code
+	IsGeneric bool   `json:"isGeneric,omitempty"` // all its files are
 }
 
 // CodeFile is a file of the generated client, or a recipe.
 type CodeFile struct {
 	File
-	Heading string `json:"heading"` // how that code protects the data
+	Heading   string `json:"heading"`             // how that code protects the data
+	IsGeneric bool   `json:"isGeneric,omitempty"` // it is the version check for any lock, and has no code for this one
 }
 
 // Recipe says which of the files is a recipe.
@@ -401,18 +413,19 @@ type Catalog struct {
 
 // Protocol is a protocol that the studio offers.
 type Protocol struct {
-	Name      string            `json:"name"`
-	Title     string            `json:"title"`
-	Family    string            `json:"family"` // single service, queue or quorum
-	Spec      string            `json:"spec"`   // its file, without the extension
-	Products  []string          `json:"products"`
-	Fixed     map[string]string `json:"fixed"` // what makes it this protocol: cannot be changed
-	Params    []Param           `json:"params"`
-	Durations []Param           `json:"durations"`
-	Faults    []Fault           `json:"faults"`
-	Default   string            `json:"defaultFaults"`
-	Lease     string            `json:"lease"`    // the duration that is its TTL: ttl, session-timeout, lease
-	Scripted  bool              `json:"scripted"` // whether there is a scripted run of it
+	Name       string            `json:"name"`
+	Title      string            `json:"title"`
+	Family     string            `json:"family"` // single service, queue or quorum
+	Spec       string            `json:"spec"`   // its file, without the extension
+	Products   []string          `json:"products"`
+	Fixed      map[string]string `json:"fixed"` // what makes it this protocol: cannot be changed
+	Params     []Param           `json:"params"`
+	Durations  []Param           `json:"durations"`
+	Faults     []Fault           `json:"faults"`
+	Default    string            `json:"defaultFaults"`
+	Lease      string            `json:"lease"`                // the duration that is its TTL: ttl, session-timeout, lease
+	Scripted   bool              `json:"scripted"`             // whether there is a scripted run of it
+	Unscripted string            `json:"unscripted,omitempty"` // why there is none, as a clause
 
 	Timing        string   `json:"timing"`               // of a check that names none
 	Pause         string   `json:"pause,omitempty"`      // the duration that bounds a pause

@@ -69,8 +69,9 @@ func protocolOf(m *syntax.Model, e *specs.Entry) Protocol {
 		Fixed: map[string]string{}, Params: []Param{}, Durations: []Param{}, Faults: []Fault{},
 		Default: cmp.Or(e.Faults, "default"), EnabledFaults: defaultFaults(m, e), Properties: e.Properties,
 		Lease: roles.DurationFlag(m, "lease"), Pause: roles.DurationFlag(m, "max-pause"),
-		Scripted: scriptable(m) && e.Params["hits"] != "waiters", // the schedule needs a fault at the holder
+		Unscripted: whyUnscripted(m, e),
 	}
+	p.Scripted = p.Unscripted == ""
 	p.Timing = "any"
 	if m.Head.TimedByDefault {
 		p.Timing = "bounded"
@@ -104,6 +105,17 @@ func protocolOf(m *syntax.Model, e *specs.Entry) Protocol {
 		p.Faults = append(p.Faults, faultOf(m, e.Backend, kind))
 	}
 	return p
+}
+
+// whyUnscripted says why the page plays no script on a lock, or returns "".
+func whyUnscripted(m *syntax.Model, e *specs.Entry) string {
+	switch {
+	case !scriptable(m):
+		return "this lock has no lease TTL for a pause to outlast"
+	case e.Params["hits"] == "waiters":
+		return "this model's faults strike only the clients that wait, and never the holder"
+	}
+	return ""
 }
 
 // jobTime is the flag that `lockcheck check` also takes for a model that does not declare it.

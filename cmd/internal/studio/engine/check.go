@@ -47,6 +47,9 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 			}
 			c.Remedies = append(c.Remedies, remedy)
 		}
+		if req.Setup.Source != "" {
+			c.Failures = locateFailures(p, r, req.Setup.Source)
+		}
 		c.Shortest = showsShortest(r, q)
 		c.Run, err = counterexample(p, r)
 	} else if req.Example {

@@ -52,16 +52,23 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	if isProduct(entry) { // a product's own client serves its users best
 		at = 0
 	}
-	a.Files = slices.Insert(a.Files, at, codeFile(choice.File, specs.RecipeParams(choice.Name)["guard"]))
+	file := codeFile(choice.File, specs.RecipeParams(choice.Name)["guard"])
+	file.IsGeneric = isGeneric(p, choice)
+	a.Files = slices.Insert(a.Files, at, file)
 	return a, nil
 }
 
 func isProduct(entry *specs.Entry) bool { return entry.Recipe == entry.Name || entry.Base != "" }
 
+// isGeneric reports whether a recipe is the version check, which suits any lock, although the settings do not ask for it.
+func isGeneric(p *plan.Plan, choice recipe.Choice) bool {
+	isRequested := p.Settings.Params["guard"] == specs.RecipeParams(specs.VersionCheck)["guard"]
+	return choice.Name == specs.VersionCheck && !isRequested
+}
+
 // isSubstitute reports whether a recipe is the version check only because the lock's own is in another language.
 func isSubstitute(p *plan.Plan, choice recipe.Choice) bool {
-	isRequested := p.Settings.Params["guard"] == specs.RecipeParams(specs.VersionCheck)["guard"]
-	return choice.Name == specs.VersionCheck && p.Target.Entry.Recipe != specs.VersionCheck && !isRequested
+	return isGeneric(p, choice) && p.Target.Entry.Recipe != specs.VersionCheck
 }
 
 // languagesOf lists the languages in which there is a recipe or a generated client.
@@ -72,8 +79,7 @@ func languagesOf(p *plan.Plan, hasClient bool) []Language {
 		if hasClient && name == clientLanguage {
 			languages = append(languages, Language{Name: name})
 		} else if hasRecipe {
-			lacksClient := hasClient && !isProduct(p.Target.Entry) && choice.Name == specs.VersionCheck
-			languages = append(languages, Language{Name: name, IsGeneric: lacksClient || isSubstitute(p, choice)})
+			languages = append(languages, Language{Name: name, IsGeneric: isGeneric(p, choice)})
 		}
 	}
 	return languages
@@ -139,7 +145,7 @@ func (e *Engine) client(setup Setup) (files []CodeFile, notes []string, err erro
 }
 
 func codeFile(f code.File, guard string) CodeFile {
-	return CodeFile{File{Name: f.Name, Type: f.Media, Text: f.Text}, headingOf(guard)}
+	return CodeFile{File: File{Name: f.Name, Type: f.Media, Text: f.Text}, Heading: headingOf(guard)}
 }
 
 // headingOf says what code with a guard does to protect the data.

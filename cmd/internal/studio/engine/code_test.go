@@ -83,12 +83,15 @@ func TestCodeOffersOnlyLanguagesThatExist(t *testing.T) {
 
 func TestCodeOpensOnTheLocksOwnAndMarksTheRest(t *testing.T) {
 	for protocol, want := range map[string]struct{ opens, generic string }{
-		"ttl":       {"go", "java javascript python"},
-		"redlock":   {"go", "java javascript python"},
-		"zkqueue":   {"go", "javascript"},
-		"zookeeper": {"java", "javascript"},
-		"kazoo":     {"python", "javascript"},
-		"redis-py":  {"python", ""}, // the version check is its own recipe
+		"ttl":           {"go", "java javascript python"},
+		"redlock":       {"go", "java javascript python"},
+		"zkqueue":       {"go", "javascript"},
+		"zookeeper":     {"java", "javascript"},
+		"kazoo":         {"python", "javascript"},
+		"redis-py":      {"python", "java javascript python"},
+		"laravel":       {"python", "java javascript python"},
+		"k8s-lease":     {"go", "go java javascript python"},
+		"dynamodb-lock": {"java", "go java javascript python"},
 	} {
 		c := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}})
 		var generic []string
@@ -99,6 +102,25 @@ func TestCodeOpensOnTheLocksOwnAndMarksTheRest(t *testing.T) {
 		}
 		if c.Language != want.opens || strings.Join(generic, " ") != want.generic {
 			t.Errorf("%s opens on %s, and has only generic code in %v; want %+v", protocol, c.Language, generic, want)
+		}
+	}
+}
+
+func TestOnlyAVersionCheckThatNobodyAskedForIsGeneric(t *testing.T) {
+	for _, c := range []struct{ protocol, params, want string }{
+		{"laravel", "", "accounts.go"}, // beside its generated client
+		{"k8s-lease", "", "accounts.go"},
+		{"etcd-go", "", ""},
+		{"ttl", "guard=compare-version workload=rmw", ""},
+	} {
+		var generic []string
+		for _, f := range askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: c.protocol, Params: paramsOf(c.params)}, Language: "go"}).Files {
+			if f.IsGeneric {
+				generic = append(generic, f.Name)
+			}
+		}
+		if strings.Join(generic, " ") != c.want {
+			t.Errorf("%+v: the generic files are %v", c, generic)
 		}
 	}
 }

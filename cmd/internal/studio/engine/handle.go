@@ -72,7 +72,7 @@ func (e *Engine) Handle(ctx context.Context, op string, body []byte, progress fu
 
 // errorText is the answer for an error.
 func errorText(err error) []byte {
-	v := Error{Error: phrase.OneLine(err.Error())}
+	v := Error{Error: inPageTerms.Replace(phrase.OneLine(err.Error()))}
 	var r *refusal
 	if errors.As(err, &r) {
 		v.Field = r.field

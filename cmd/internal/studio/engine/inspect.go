@@ -10,6 +10,8 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"lockcheck/checker/plan"
+	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -27,7 +29,7 @@ func (e *Engine) inspect(r *CheckRequest) (*Inspection, error) {
 	}
 	result := &Inspection{Diagnostics: locate(p.Warnings, r.Setup.Source), Inactive: []string{}}
 	if p.Target.Entry == nil {
-		result.Protocol = new(protocolOf(p.Target.Peek(), &specs.Entry{}))
+		result.Protocol = new(protocolOf(p.Target.Peek(), &specs.Entry{Name: sourceName}))
 		return result, nil
 	}
 
@@ -81,6 +83,28 @@ func locate(found *request.ModelError, text string) []Diagnostic {
 		})
 	}
 	return all
+}
+
+// locateFailures places the run-time errors and false assertions of a report in the editor's text. One in an
+// included part goes to the rule whose step has failed, if that is in the text.
+func locateFailures(p *plan.Plan, r *report.Report, text string) []Diagnostic {
+	var found request.ModelError
+	for _, q := range r.Result.Properties {
+		if q.Trace == nil || q.Trace.Why.Failure == nil {
+			continue
+		}
+		failure, steps := q.Trace.Why.Failure, q.Trace.Steps
+		d := syntax.Diagnostic{Severity: syntax.Error, Span: failure.At, Message: failure.Detail}
+		failsInAStep := len(steps) > 0 && steps[len(steps)-1].Failure != nil
+		if at := failure.At.Start; at.File != sourceName && failsInAStep {
+			rule := p.Model.Rules[q.Trace.Instances[len(steps)-1].Rule]
+			if rule.Start.File == sourceName {
+				d.Span, d.Message = rule.Span, fmt.Sprintf("%s:%d: %s", at.File, at.Line, d.Message)
+			}
+		}
+		found.Diagnostics = append(found.Diagnostics, d)
+	}
+	return locate(&found, text)
 }
 
 // offset converts a position to a byte offset within text.

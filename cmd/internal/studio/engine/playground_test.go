@@ -42,6 +42,41 @@ func TestAMisspeltNameOfTheObserverIsOneErrorAtItsLine(t *testing.T) {
 	}
 }
 
+func TestAFailureIsMarkedWhereItHappens(t *testing.T) {
+	const counter = "var x: 0..2;\nstartstate x := 0; end;\n"
+	starter := askFor[Catalog](t, OpCatalog, nil).Starter
+	for _, c := range []struct{ source, marked, says string }{
+		{counter + "rule begin\n x := x + 1; end;", "x + 1", "3 is outside range 0..2"},
+		{counter + `rule begin assert x = 1 "is one"; end;`, "assert", "is one"},
+		{counter + "rule begin x := 1 - x; end;\ninvariant 1 / (1 - x) = 1;", "1 / (1 - x)", "divides by 0"},
+		{"var x: 0..2; startstate x := 0; x := x - 1; end; rule begin x := 0; end;", "x - 1", "outside range"},
+		{strings.Replace(starter, "note_grant(c);", "note_grant(c); note_leave(c);", 1), `rule "Acquire"`, "observer.murphi:"},
+		{counter + "rule begin x := 1 - x; end;\ninvariant x = 0;", "", ""},
+	} {
+		found := askFor[Check](t, OpCheck, CheckRequest{Setup: Setup{Source: c.source, Faults: "none"}, Brief: true}).Failures
+		if c.marked == "" {
+			if len(found) > 0 {
+				t.Errorf("a false invariant is marked: %+v", found)
+			}
+			continue
+		}
+		if len(found) != 1 || !strings.Contains(c.source[found[0].From:found[0].To], c.marked) || !strings.Contains(found[0].Message, c.says) {
+			t.Errorf("want %q at %q, got %+v", c.says, c.marked, found)
+		}
+	}
+}
+
+func TestTheExampleOfAFixedGuardEndsWithTheRejection(t *testing.T) {
+	source := strings.Replace(askFor[Catalog](t, OpCatalog, nil).Starter, "GUARD = none | t >= newest", "t >= newest", 1)
+	run := askFor[Check](t, OpCheck, CheckRequest{Setup: Setup{Source: source, Faults: "pause=1"}, Brief: true, Example: true}).Example
+	if run == nil || len(run.Writes) == 0 {
+		t.Fatalf("the example has no write: %+v", run)
+	}
+	if last := run.Writes[len(run.Writes)-1]; last.Accepted || !last.Stale || last.Step != len(run.Moments)-1 {
+		t.Errorf("the last write of %d steps is %+v", len(run.Moments)-1, last)
+	}
+}
+
 func TestErrorsComeBeforeWarnings(t *testing.T) {
 	text := strings.Replace(specs.Starter, "GUARD: none", "GUARD: fencng", 1)
 	text = strings.Replace(text, "--! param clients", "--! role clinets param clients", 1)

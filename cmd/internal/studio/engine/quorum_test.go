@@ -30,7 +30,34 @@ func TestRedlockSurvivesAShortJump(t *testing.T) {
 	if len(r.Violations) > 0 || last.Accepted != 2 || len(last.Quorum.Nodes) != 5 {
 		t.Errorf("violations %v, and in the end %+v", r.Violations, last)
 	}
-	if !strings.Contains(r.Intro, "by 1 s expires nothing") {
-		t.Errorf("the run does not explain the missing jump: %s", r.Intro)
+	if !strings.Contains(r.Intro, "the clocks of nodes A and B jump ahead by 1 s, which expires nothing") {
+		t.Errorf("the story lacks the jump: %s", r.Intro)
+	}
+	for step, m := range r.Moments {
+		var jumped []string
+		for _, n := range m.Quorum.Nodes {
+			if n.Clock == "jumped" {
+				jumped = append(jumped, n.Name)
+			}
+			if step == r.Jump.Step && n.Clock == "jumped" && n.Owner != "c1" {
+				t.Errorf("the clock of %s jumps without the holder's key", n.Name)
+			}
+		}
+		if hasJumped := step >= r.Jump.Step; hasJumped && len(jumped) != 2 || !hasJumped && jumped != nil {
+			t.Errorf("after step %d, the clocks of %v have jumped; the jump follows step %d", step, jumped, r.Jump.Step)
+		}
+	}
+}
+
+func TestOnlyAJumpWithoutAStepIsHarmless(t *testing.T) {
+	for jump, want := range map[string]string{
+		"15s": "the service's clock jumps ahead by 15 s. The lock expires",
+		"1s":  "the service's clock jumps ahead by 1 s, which expires nothing before A is done.",
+		"":    "Client A acquires the lock. B acquires",
+	} {
+		r := askFor[Run](t, OpRun, RunRequest{Setup{Protocol: "ttl", Params: paramsOf("ttl=10s job-time=5s")}, Script{Stop: "none", Jump: jump}})
+		if !strings.Contains(r.Intro, want) || (r.Jump != nil) != (jump == "1s") {
+			t.Errorf("%q: the harmless jump is %+v in: %s", jump, r.Jump, r.Intro)
+		}
 	}
 }

@@ -28,7 +28,8 @@ func (e *Engine) run(r *RunRequest) (*Run, error) {
 	}
 	run, err := told(p.report, p.view, p.violations, p.story)
 	if err == nil {
-		run.Intro = p.intro
+		run.Intro, run.Jump = p.intro, p.view.harmlessJump(r.Script)
+		run.Jump.markClocks(run.Moments)
 	}
 	return run, err
 }
@@ -87,11 +88,12 @@ func told(report *report.Report, v *view, violations []Violation, story string) 
 		story = shown.Story
 	}
 	moments := v.moments(violations)
+	reason, waits := v.shortPause(shown.Bars, moments)
 	return &Run{
 		Command: "lockcheck check " + report.Command, Story: story, View: shown.View, SVG: shown.SVG, Bars: shown.Bars,
 		Alt:     strings.TrimSpace(story + " " + v.summary(violations)),
 		Moments: moments, Writes: v.writes, Violations: violations, Ends: v.ends,
-		Reason: v.shortPause(shown.Bars, moments),
+		Reason: reason, Waits: waits,
 	}, nil
 }
 

@@ -5,10 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
-
-	"lockcheck/out"
 )
 
 // story describes a scripted run in a few sentences.
@@ -34,29 +31,9 @@ func (v *view) intro(s Script) string {
 		text += " and writes, but the network delays the write by " + spaced(s.For)
 	}
 	if text += ". "; s.Jump != "" {
-		text += v.jumped(s) + " "
+		text += v.jumpStory(s) + " "
 	}
 	return text + v.next(a)
-}
-
-// jumped tells of the clocks that jump.
-func (v *view) jumped(s Script) string {
-	var nodes []string
-	when := ""
-	for i, step := range v.trace.Steps {
-		if v.rule(i+1).HasRole("jump") && len(step.Args) > 0 {
-			nodes, when = append(nodes, step.Args[0].Value), v.timeText(i+1)
-		}
-	}
-	if when == "" {
-		return fmt.Sprintf("A clock that jumps ahead by %s expires nothing before %s is done.", spaced(s.Jump), v.clients[0])
-	}
-	slices.Sort(nodes)
-	clocks := "clocks of nodes " + names(nodes) + " jump"
-	if len(nodes) == 1 {
-		clocks = "clock of node " + names(nodes) + " jumps"
-	}
-	return fmt.Sprintf("At %s the %s ahead by %s.", when, clocks, spaced(s.Jump))
 }
 
 // next tells how the next client gets the lock.
@@ -101,36 +78,6 @@ func (v *view) ending(a string) string {
 		return fmt.Sprintf("Storage accepts %s's write at %s, before any later holder's.", a, when)
 	}
 	return "No write of " + a + " reaches storage."
-}
-
-// shortPause explains why a client loses its lease to a pause that is shorter than the lease, or returns "".
-func (v *view) shortPause(bars []out.Bar, moments []Moment) string {
-	for _, pause := range bars {
-		if pause.Track != "pause" || pause.From < 1 {
-			continue
-		}
-		for _, lease := range moments[pause.From].Leases {
-			whole, left := time.Duration(lease.Whole).Seconds(), time.Duration(lease.Left).Seconds()
-			isShorter := pause.End-pause.Start < whole
-			if !v.concerns(pause.From, lease.Client) || !isShorter || left >= whole || !v.losesLock(lease.Client, pause.From) {
-				continue
-			}
-
-			when := "late in the job"
-			if slices.ContainsFunc(bars, func(b out.Bar) bool { return b.Lane == pause.Lane && b.Kind == "renewal" }) {
-				when = "just before a renewal"
-			}
-			return fmt.Sprintf("%s's pause is shorter than the lease of %s, but it begins %s, with only %s left.",
-				lease.Client, secondsText(whole), when, secondsText(max(0, left)))
-		}
-	}
-	return ""
-}
-
-// losesLock reports whether a client that holds the lock after a step later believes so wrongly.
-func (v *view) losesLock(client string, step int) bool {
-	isMistaken := func(s state) bool { return s.believes(client) && !s.holds(client) }
-	return v.states[step].holds(client) && slices.ContainsFunc(v.states[step:], isMistaken)
 }
 
 // spaced turns "15s" into "15 s".
