@@ -64,8 +64,7 @@ func TestUndoTakesBackARepair(t *testing.T) {
 	b.click("#check")
 	b.click(`#repairs [data-flags="--guard fencing"]`)
 	b.editorHas("GUARD: fencing;")
-	b.eval(editor + `.querySelector(".cm-content").focus()`)
-	b.do(chromedp.KeyEvent("z", chromedp.KeyModifiers(input.ModifierCtrl)))
+	b.undo()
 	b.editorHas("GUARD: none;")
 }
 

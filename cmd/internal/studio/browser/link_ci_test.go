@@ -82,6 +82,32 @@ func TestEveryPresetAndProtocolSurvivesItsLink(t *testing.T) {
 	}
 }
 
+func TestATruncatedLinkHasNoVerdict(t *testing.T) {
+	b := open(t, inProgram(), playground+"&faults=none", usual)
+	b.typeText("-- mine\n")
+	b.click("#check")
+	b.verdict("safe")
+	b.linkHas("-- mine")
+	b.until(`location.hash.includes("checked=yes")`)
+	link := value[string](b, "location.hash")
+	upTo := func(text string) string { return link[:strings.Index(link, text)+len(text)] }
+
+	b.eval("localStorage.clear()") // as for the link's recipient
+	for _, cut := range []string{link[:len(link)-3], link[:len(link)/2], upTo("&src="), upTo("&draft="), upTo("checked=yes"), upTo("checked=y"), upTo("tab=playg")} {
+		b.load(cut)
+		b.says("#damaged, #ignored", "nothing was checked")
+		b.until(`$("#ignored") || $("#problems .soft")`)
+		if shown := b.text("#verdict, .pane, #overrides"); shown != "" {
+			t.Errorf("%.80s shows %s", cut, shown)
+		}
+	}
+
+	b.load(link[:len(link)-3])
+	b.says("#damaged", "The editor has the starter model")
+	b.click("#check")
+	b.until(`$("#verdict") && !$("#damaged")`)
+}
+
 // invalidLinks pairs a fragment with a word of the notice about it.
 var invalidLinks = []struct{ fragment, says string }{
 	{"#v=1&protocol=<script>alert(1)</script>", "protocol"},
@@ -117,6 +143,9 @@ func TestInvalidLinksAreReported(t *testing.T) {
 	for _, link := range invalidLinks {
 		b.eval(fmt.Sprintf("location.hash = %q", link.fragment))
 		b.says("#ignored", link.says)
+		if shown := b.text("#verdict, .pane"); shown != "" {
+			t.Errorf("%.80s has a result: %s", link.fragment, shown)
+		}
 		b.click("#ignored button")
 		b.until(`!$("#ignored, #failures:not([hidden]), #failure") && $(".row")`)
 	}

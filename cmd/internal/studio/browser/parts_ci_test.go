@@ -124,6 +124,29 @@ func TestCodeAndLessons(t *testing.T) {
 	b.verdict("unsafe")
 }
 
+func TestGenericCodeIsMarked(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&protocol=k8s-lease&tab=code", usual)
+	b.says(".languages", "Go (generic)")
+	b.says("[role=tab]", "accounts.go (generic)")
+	b.load("#v=1&protocol=laravel&language=go&tab=code")
+	b.says("[role=tab]", "accounts.go (generic) | lock.go |")
+}
+
+func TestAnotherLocksCodeIsFencedAndInTheSameLanguage(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&protocol=ttl&tab=code", usual)
+	b.pick("fence", "false")
+	b.pick("language", "python")
+	b.choose("#protocol", "zookeeper")
+	b.says("#code:not(.stale) #recipe", "kazoo")
+	b.pick("language", "go")
+	b.says("#code:not(.stale) #code-heading", "Fencing:")
+
+	b.click(`[data-tab="race"]`)
+	b.chooseLock("curator")
+	b.click(`[data-tab="code"]`)
+	b.until(`$("#protocol").value === "curator" && $("#code:not(.stale) pre") && $('[name="language"]:checked').value === "go"`)
+}
+
 func TestSharing(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	b := open(t, inBrowser(), "", usual)

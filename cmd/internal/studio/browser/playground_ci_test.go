@@ -159,8 +159,7 @@ func TestLookingAtOtherModelsReplacesNoDraft(t *testing.T) {
 	b.editorHas("-- from an earlier release")
 	b.startFrom("draft-3")
 	b.editorHas("-- my own model")
-	b.eval(editor + `.querySelector(".cm-content").focus()`)
-	b.do(chromedp.KeyEvent("z", chromedp.KeyModifiers(input.ModifierCtrl)))
+	b.undo()
 	b.editorHas("-- my own model")
 
 	b.edit("-- pasted over it")
@@ -180,6 +179,69 @@ func TestAnErrorStandsBesideNoOtherSpecsRun(t *testing.T) {
 	b.says(".verdict-bar .error", "pause")
 	if shown := b.text(".pane, .verdict.unsafe"); shown != "" {
 		t.Errorf("beside the error: %s", shown)
+	}
+}
+
+func TestARunTimeErrorIsMarkedUntilAnEdit(t *testing.T) {
+	const marked = editor + `.querySelector(".cm-lintRange-error")`
+	b := open(t, inProgram(), playground, usual)
+	b.edit("var x: 0..2; startstate x := 0; end;\nrule begin x := x + 1; end;")
+	b.click("#check")
+	b.says("#problems", "Line 2: 3 is outside range")
+	b.until(marked + `?.textContent === "x + 1"`)
+	b.typeSpace()
+	b.says("#problems", "No syntax or type errors")
+	b.until("!" + marked)
+}
+
+func TestAnErrorOfTheWholeSpecIsReportedOnce(t *testing.T) {
+	b := open(t, inProgram(), playground, usual)
+	b.editorHas("protocol my-lock")
+	starter := strings.TrimSpace(b.savedModel())
+	b.edit("-- an error\nnonsense")
+	b.says("#problems", "Line 2")
+
+	b.edit(strings.Replace(starter, "note_accept(sent[c].stamp, data);", "", 1))
+	b.click("#check")
+	b.says(".results .error", "Nothing was checked")
+	b.says("#problems", "a rule that calls note_accept")
+	if text := b.text("#problems, .results"); strings.Count(text, "note_accept") != 1 || strings.Contains(text, "Line ") {
+		t.Errorf("the page says: %s", text)
+	}
+	b.until("!" + editor + `.querySelector(".cm-lintRange-error, .cm-lintPoint-error")`)
+}
+
+func TestASettingWithoutItsParameterGetsASentence(t *testing.T) {
+	const spec = "const MOST: 1; --! param most 1..2 \"the limit\"\nvar x: 0..2; startstate x := 0; end; rule begin x := MOST - x; end; invariant x < 2;"
+	b := open(t, inProgram(), playground, usual)
+	b.edit(spec)
+	b.click("#check")
+	b.click("#breaks li button")
+	b.verdict("unsafe")
+	b.edit(strings.Replace(spec, "param most", "param limit", 1))
+	b.click("#check")
+	b.until(`$(".verdict-bar .error")?.textContent.trim() === "The spec has no parameter “most”. Press Reset to clear the settings."`)
+	b.click("#overrides button")
+	b.verdict("safe")
+}
+
+func TestAPictureIsOfferedOnlyOfARun(t *testing.T) {
+	b := open(t, inProgram(), playground, usual)
+	b.edit("var x: 0..1; startstate x := 0; end; rule begin x := 1 - x; end;")
+	b.holdRequests(`url === "api/check"`)
+	b.click("#check")
+	b.click("#share")
+	b.click(`[data-format="md"]`)
+	b.says("#share-menu", "Nothing was saved")
+	b.eval("release()")
+	b.verdict("safe")
+	b.until(`!$(".busy, #share-menu .error")`)
+	offered := value[[]string](b, `$$("[data-format]").map((e) => e.dataset.format)`)
+	if got := strings.Join(offered, " "); got != "model html md suite json" {
+		t.Errorf("the menu has %s", got)
+	}
+	for _, format := range offered {
+		b.downloaded(fmt.Sprintf("[data-format=%q]", format))
 	}
 }
 

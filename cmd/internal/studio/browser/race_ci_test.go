@@ -22,7 +22,7 @@ func TestFirstScreenShowsTheRaceAndItsRepair(t *testing.T) {
 		b.says(".selected h2", "Without fencing: ✗ stale write accepted")
 		b.says(".other h2", "With fencing: ⊘ stale write rejected")
 		b.says(".other .scope .except", "outside this check, an unfenced read can cause a lost update (and ")
-		b.inView(".selected .write.bad", ".other .write.fenced", "#for")
+		b.inView(".selected .write.bad", ".other .write.fenced", "#for", "#protocol")
 		if width == 1280 {
 			b.inView(".selected .row.bad[aria-current]", ".other .row.fenced[aria-current]", ".verdict")
 			b.exists("#repairs li")
@@ -121,6 +121,17 @@ func TestInvalidValuesMarkResultsStale(t *testing.T) {
 		b.write("#ttl-text", "20")
 		b.verdict("safe")
 		b.until(`location.hash.includes("ttl=20s") && !$(".error, .stale")`)
+	}
+}
+
+func TestOtherSettingsReplaceAnInvalidText(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	for _, replace := range []string{`$('[data-preset="race"]').click()`, `$('[data-preset="fenced"]').click()`, "history.back()"} {
+		b.exists("#ttl-text")
+		b.write("#ttl-text", "abc")
+		b.says("#ttl-text-error", "Enter a duration")
+		b.eval(replace)
+		b.until(`$("#ttl-text").value === "10s" && !$(".error, .stale")`)
 	}
 }
 

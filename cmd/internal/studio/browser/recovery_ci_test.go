@@ -40,7 +40,8 @@ func TestThePlaygroundRecovers(t *testing.T) {
 	b.stopServer()
 	b.edit(markupSpec)
 	b.click("#check")
-	b.says(".results .error", "does not respond")
+	b.says("#problems .error", "does not respond")
+	b.says(".results .error", "Nothing was checked")
 	b.startServer()
 	b.click("#check")
 	b.verdict("unsafe")
@@ -53,6 +54,34 @@ func TestThePlaygroundRecovers(t *testing.T) {
 	b.click(".source .error button")
 	b.editorHas("Kleppmann")
 	b.says("#problems", "No syntax or type errors")
+}
+
+func TestAResponseEndsEveryErrorAboutTheServer(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	b.exists("#repairs li")
+	b.stopServer()
+	b.click("#fault-sets summary")
+	b.says("#fault-sets .error", "does not respond")
+	b.startServer()
+	b.click("#more > summary")
+	b.says("#fault-sets", "a client pause")
+	b.until(recovered)
+}
+
+func TestASpecThatDidNotArriveReplacesNoLaterEdit(t *testing.T) {
+	b := open(t, inProgram(), playground, usual)
+	b.says("#problems", "No syntax or type errors")
+	b.stopServer()
+	b.startFrom("ttl")
+	b.says(".source .error", "does not respond")
+	b.startServer()
+	b.edit(markupSpec)
+	b.click("#check")
+	b.verdict("unsafe")
+	b.until(recovered)
+	if model := b.savedModel(); model != markupSpec {
+		t.Errorf("the text is now %.100s", model)
+	}
 }
 
 func TestTheCodeTabRecovers(t *testing.T) {

@@ -11,7 +11,7 @@ interface Param { flag: string; help: string; group: string; kind: string; value
 interface Protocol {
   name: string; title: string; family: string; spec: string; base?: string; fixed: Params;
   params: Param[]; durations: Param[]; faults: { kind: string; name: string; help: string }[];
-  defaultFaults: string; enabledFaults: string; properties?: string[]; lease: string; pause?: string; scripted: boolean; timing: string;
+  defaultFaults: string; enabledFaults: string; properties?: string[]; lease: string; pause?: string; scripted: boolean; unscripted?: string; timing: string;
 }
 interface Preset { id: string; title: string; text: string; setup: Setup; script: Script; timing?: string }
 interface Catalog {
@@ -44,7 +44,10 @@ interface Validity { client: string; from: number; until: number; passed: boolea
 interface Bar { kind: string; lane: number; track: string; from: number; to: number; start: number; end: number; due?: number; labels: string[] }
 interface Write { step: number; client: string; resource: string; token: string; accepted: boolean; stale: boolean; reason: string }
 interface Violation { property: string; step: number; says: string; why: string }
-interface Run { intro: string; reason?: string; view: View; moments: Moment[]; writes: Write[]; violations: Violation[]; bars?: Bar[] }
+interface Run {
+  intro: string; reason?: string; view: View; moments: Moment[]; writes: Write[]; violations: Violation[];
+  bars?: Bar[]; waits?: Bar[]; jump?: { step: number; says: string };
+}
 
 interface Remedy { flags: string; params: Params; faults?: string; title: string; helps: boolean; says: string; edits?: Edit[] }
 interface Edit { from: number; to: number; insert: string }
@@ -53,6 +56,7 @@ interface FurtherFinding { heading: string; sentences: string[]; draw: string; f
 interface Check {
   example?: Run;
   shortest?: boolean;
+  failures?: Diagnostic[];
   verdict: string; answer: Answer; command: string; remedies: Remedy[]; run?: Run;
   meanings: Params;
   result: {
@@ -76,8 +80,8 @@ interface TextFile { name: string; type: string; text: string }
 interface Results { run: Run; check: Check; breaks: Breaks; tolerances: Tolerances; faults: Explanation; inspect: Inspection; source: TextFile; export: TextFile }
 interface Progress { depth: number; states: number }
 /** retry is set if the request itself was not at fault. */
-interface EngineError extends Error { field?: string; retry?(): void }
-interface WindowEventMap { retry: Event }
+interface EngineError extends Error { field?: string; isUnreachable?: boolean; retry?(): void }
+interface WindowEventMap { retry: Event; responded: Event; shown: Event }
 interface Backend {
   name: string;
   ask<Op extends keyof Results>(op: Op, body: object, options?: { desk?: string; signal?: AbortSignal; onProgress?(p: Progress): void }): Promise<Results[Op]>;

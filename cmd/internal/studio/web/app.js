@@ -4,7 +4,7 @@
 import { html, useErrorBoundary, useRef, useState } from './vendor/preact.js';
 import { open } from './backend.js';
 import { CodeTab } from './code.js';
-import { useWindow } from './hooks.js';
+import { Replacements, useWindow } from './hooks.js';
 import { LessonsTab } from './lessons.js';
 import { fragmentOf, stateOf, tabs } from './link.js';
 import { Choice, ErrorNote } from './parts.js';
@@ -28,12 +28,18 @@ const ownerOf = (tab) => (tab === 'lessons' ? 'race' : tab);
 function useLink(catalog) {
   const [{ state, ignored }, set] = useState(() => stateOf(location.hash, catalog));
   const timer = useRef(0);
-  const remember = () => state.isBorrowed || session.set(ownerOf(state.tab), fragmentOf(state));
+  const replacements = useRef(0);
+  const remember = () => {
+    if (state.isBorrowed) return;
+    session.set(ownerOf(state.tab), fragmentOf(state));
+    if (state.tab === 'code') session.set('language', state.language); // it outlasts the lock
+  };
   /** @type {TabProps['onState']} */
   const onState = (next, push) => {
     if (timer.current && push) history.replaceState(null, '', fragmentOf(state));
     clearTimeout(timer.current);
-    set({ state: next, ignored: push ? [] : ignored });
+    if (push) replacements.current++;
+    set({ state: next, ignored: [] });
     const picksLock = next.tab === state.tab && next.protocol !== state.protocol;
     if (picksLock) session.set('code', ''); // the Code tab follows the lock that was picked last
     const write = () => {
@@ -46,6 +52,7 @@ function useLink(catalog) {
   useWindow('popstate', () => {
     clearTimeout(timer.current);
     remember();
+    replacements.current++;
     set(stateOf(location.hash, catalog));
   });
   const openTab = (/** @type {string} */ tab, lesson = '') => {
@@ -53,20 +60,16 @@ function useLink(catalog) {
     const saved = session.get(ownerOf(tab));
     const last = saved ? stateOf(saved, catalog).state : initial(catalog, tab);
     const takesLock = tab === 'code' && !saved && state.protocol !== '';
-    onState({ ...(takesLock ? ofLock(state) : last), tab, lesson }, true);
+    onState({ ...(takesLock ? { ...ofLock(state), language: session.get('language') ?? '' } : last), tab, lesson }, true);
   };
-  const dismiss = () => {
-    onState(state);
-    set({ state, ignored: [] });
-  };
-  return { state, ignored, onState, openTab, dismiss };
+  return { state, ignored, onState, openTab, replacements: replacements.current };
 }
 
-/** @param {{ignored: string[], onDismiss: () => void}} props */
-function Ignored({ ignored, onDismiss }) {
-  return html`<div class="notice" role="alert" id="ignored"><p><strong>Part of the link was ignored.</strong></p>
+/** Stands in for the tab, whose verdict would not be about what the link's author saw. @param {{ignored: string[], onContinue: () => void}} props */
+function Ignored({ ignored, onContinue }) {
+  return html`<div class="notice" role="alert" id="ignored"><p><strong>Part of the link cannot be read, so nothing was checked.</strong> It may be truncated.</p>
     <ul>${ignored.slice(0, 12).map((text) => html`<li>${text}</li>`)}${ignored.length > 12 && html`<li>and ${ignored.length - 12} more</li>`}</ul>
-    <button class="small" onClick=${onDismiss}>Dismiss</button></div>`;
+    <button onClick=${onContinue}>Continue without that part</button></div>`;
 }
 
 /** Replaces the page after an error of its own. @param {{error: Error, again: () => void}} props */
@@ -79,7 +82,7 @@ export function Broken({ error, again }) {
 export function App({ places, catalog, first }) {
   const [backend, setBackend] = useState(first);
   const [switchError, setSwitchError] = useState(undefined);
-  const { state, ignored, onState, openTab, dismiss } = useLink(catalog);
+  const { state, ignored, onState, openTab, replacements } = useLink(catalog);
   const [error, resetError] = useErrorBoundary();
   const shown = useRef({});
   const switchTo = (/** @type {string} */ name) => open(name, places).then((/** @type {Backend} */ next) => {
@@ -97,8 +100,9 @@ export function App({ places, catalog, first }) {
       <div class="buttons"><${Shortcuts} /><${Share} ...${props} /></div>
     </header>
     <main>
-      ${ignored.length > 0 && html`<${Ignored} ignored=${ignored} onDismiss=${dismiss} />`}
-      <${PendingChanges}><${panels[state.tab]} ...${props} /><//>
+      ${ignored.length > 0
+        ? html`<${Ignored} ignored=${ignored} onContinue=${() => onState(state)} />`
+        : html`<${Replacements.Provider} value=${replacements}><${PendingChanges}><${panels[state.tab]} ...${props} /><//><//>`}
     </main>
     <footer>
       <p id="place">${catalog.tool}. ${backend.name === 'browser' ? 'Checks run in this page: nothing leaves your browser.' : 'Checks run in the lockcheck process that serves this page.'}</p>

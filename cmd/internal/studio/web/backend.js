@@ -197,7 +197,7 @@ export function serverBackend() {
         return await readAnswer(response, onProgress);
       } catch (error) {
         if (!(error instanceof TypeError)) throw error; // that is how a connection fails, also halfway
-        throw new Trouble('lockcheck does not respond: is `lockcheck studio` still running?');
+        throw Object.assign(new Trouble('lockcheck does not respond: is `lockcheck studio` still running?'), { isUnreachable: true });
       }
     },
     close() {},

@@ -40,13 +40,14 @@ export function CodeTab({ backend, state: linked, catalog, onState, openTab }) {
   const controls = { ...state, params: state.params.guard === 'none' ? { guard: 'none' } : {} };
   // Without a guard, the notes are a warning and stay open.
   const guarded = canFence ? state.fence : valueOf(state, protocol, 'guard') !== 'none';
+  const labelOfFile = (/** @type {string} */ name) => (files.some((f) => f.name === name && f.isGeneric) ? `${name} (generic)` : name);
   const noteList = html`<ul class="notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`;
   return html`<div class="toolbar">
       <${ProtocolPicker} protocols=${catalog.protocols} value=${protocol.name}
-        onPick=${(/** @type {string} */ lock) => choose({ protocol: lock, params: {}, language: '', file: '' })} />
+        onPick=${(/** @type {string} */ lock) => choose({ protocol: lock, params: {}, file: '', fence: true })} />
       ${languages.length > 0 && html`<div class="languages"><${Choice} legend="Language" name="language" options=${languages.map(optionOf)}
         value=${asked.stale ? state.language || language : language} onPick=${(/** @type {string} */ picked) => choose({ language: picked, file: '' })} />
-        ${languages.some((l) => l.isGeneric) && html`<p class="hint">Generic: no code for ${protocol.name}, only a version check that suits any lock.</p>`}</div>`}
+        ${[...languages, ...files].some((item) => item.isGeneric) && html`<p class="hint">Generic: a version check that suits any lock, with no code for ${protocol.name}.</p>`}</div>`}
       ${canFence && showsClient && html`<${Choice} legend="Client" name="fence" value=${state.fence} options=${[[true, 'With fencing'], [false, 'Without']]}
         onPick=${(/** @type {boolean} */ fence) => choose({ fence })} />`}
       <${Extras} ...${{ state, catalog, onState, controls }} />
@@ -59,7 +60,7 @@ export function CodeTab({ backend, state: linked, catalog, onState, openTab }) {
       ${warning && html`<p class="lead caveat" id="code-warning">${warning}</p>`}
       <p class="lead"><${LessonLink} id="fencing" ...${{ catalog, openTab }} /></p>
       ${showsClient && guarded ? notes.length > 0 && html`<${Disclosure} id="limits" title="Conditions of this client">${noteList}<//>` : !showsRecipe && noteList}
-      ${file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${(/** @type {string} */ name) => choose({ file: name }, false)} />
+      ${file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} labelOf=${labelOfFile} value=${file.name} onPick=${(/** @type {string} */ name) => choose({ file: name }, false)} />
         <div role="tabpanel" id="file-panel" aria-label=${file.name}>
           <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />
             <button type="button" onClick=${() => download(file)}>Download</button></div>
@@ -69,7 +70,7 @@ export function CodeTab({ backend, state: linked, catalog, onState, openTab }) {
 }
 
 // Tabs is a list of tabs in which the arrow keys move.
-export function Tabs({ label, names, value, onPick }) {
+export function Tabs({ label, names, labelOf, value, onPick }) {
   const onKey = (event) => {
     const move = { ArrowLeft: -1, ArrowRight: 1, Home: -names.length, End: names.length }[event.key];
     if (!move) return;
@@ -79,5 +80,5 @@ export function Tabs({ label, names, value, onPick }) {
     event.currentTarget.children[to].focus();
   };
   return html`<div class="tabs" role="tablist" aria-label=${label} onKeyDown=${onKey}>${names.map((n) => html`<button type="button" role="tab" key=${n}
-    aria-selected=${n === value} aria-controls="file-panel" tabindex=${n === value ? 0 : -1} onClick=${() => onPick(n)}>${n}</button>`)}</div>`;
+    aria-selected=${n === value} aria-controls="file-panel" tabindex=${n === value ? 0 : -1} onClick=${() => onPick(n)}>${labelOf(n)}</button>`)}</div>`;
 }

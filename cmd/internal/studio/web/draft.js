@@ -1,28 +1,14 @@
 // @ts-check
-// The playground's text, kept in the link and in the browser.
+// The playground's text, kept in the link and as a draft.
 
 import { useLayoutEffect, useRef, useState } from './vendor/preact.js';
-import { useLatest } from './hooks.js';
+import { allDrafts, deleteDraft, newId, saveDraft } from './draft-store.js';
+import { useLatest, useRerenderOn } from './hooks.js';
 import { pack, unpack } from './link.js';
 import { usePendingChange } from './results.js';
-import { local } from './storage.js';
+import { initial } from './state.js';
 
-/**
- * A text that the user has edited. Links have its id too, which shows whether they hold an older version.
- * time and line are those of the last edit.
- * @typedef {{id: string, text: string, time?: number, line?: string}} Draft
- */
-
-/** The drafts, the latest first. @returns {Draft[]} */
-export function savedDrafts() {
-  const stored = local.get('drafts');
-  // Earlier releases stored only the texts, and at first two of them under keys of their own.
-  /** @type {(Draft | string)[]} */
-  const drafts = stored ? JSON.parse(stored) : [local.get('draft'), local.get('previous')].filter((text) => text !== null);
-  return drafts.map((draft, i) => (typeof draft === 'string' ? { id: `old${i}`, text: draft } : draft));
-}
-
-const newId = () => Math.random().toString(36).slice(2, 10);
+/** @typedef {import('./draft-store.js').Draft} Draft */
 
 /** The first line of a text that an edit has changed. @param {string} before @param {string} after */
 function changedLine(before, after) {
@@ -31,89 +17,110 @@ function changedLine(before, after) {
 }
 
 /**
- * An edit changes only the draft that it started from. So an edit of a library spec, a link or an
- * older version adds a draft, and no draft goes until the user deletes it.
- * @param {TabProps} props
+ * Keeps an edited text. It replaces only the version that the edit started from, and otherwise becomes
+ * another draft. So no edit touches a second draft, even if their texts are equal.
+ * @param {Draft} before @param {string} text @param {boolean} replacesMost the edit starts another text
+ * @returns {Draft}
  */
+function keepEdit(before, text, replacesMost) {
+  const drafts = allDrafts();
+  const own = drafts.find(({ id }) => id === before.id);
+  const isBlank = text.trim() === '';
+  const isOlderVersion = own !== undefined && own.text !== before.text;
+  const startsAnother = replacesMost || isBlank || isOlderVersion;
+  const edited = { id: startsAnother ? newId() : before.id, text, time: Date.now(), line: changedLine(before.text, text) };
+
+  // Undo, or a repeated paste, would fill the list with copies.
+  const wouldAddCopy = (startsAnother || !own) && drafts.some((draft) => draft.text === text);
+  return isBlank || wouldAddCopy ? edited : saveDraft(edited);
+}
+
+/** @param {TabProps} props */
 export function useDraft(props) {
   const { catalog, state } = props;
   const [text, setText] = useState(/** @type {string | undefined} */ (undefined));
-  const [warning, warn] = useState('');
+  const [openings, setOpenings] = useState(0);
+  const [isLinkDamaged, setLinkDamaged] = useState(false);
   const [isOpening, setOpening] = useState(false);
   usePendingChange(isOpening);
+  useRerenderOn('storage'); // another tab has changed the drafts
   const latest = useLatest(props);
   const current = useRef({ id: '', text: '', packed: /** @type {string | undefined} */ (undefined), mounted: true }).current;
   useLayoutEffect(() => () => { current.mounted = false; }, []);
 
   const change = (/** @type {Partial<State>} */ part, push = false) => latest.current.onState({ ...latest.current.state, ...part }, push);
   const packOf = async (/** @type {string} */ source) => (source.length > catalog.maxSource ? '' : pack(source));
-  const show = (/** @type {Draft} */ draft) => {
+  const setCurrent = (/** @type {Draft} */ draft) => {
     current.id = draft.id;
     current.text = draft.text;
     setText(draft.text);
+    setLinkDamaged(false);
+  };
+  const show = (/** @type {Draft} */ draft) => {
+    setCurrent(draft);
+    setOpenings((n) => n + 1);
     setOpening(false);
   };
 
-  /** Shows another text. @param {{id?: string, text: string}} next @param {Partial<State>} [settings] they begin an entry of the history */
-  const open = async ({ id = newId(), text: source }, settings) => {
+  /** Shows another text, with some settings. push begins an entry of the history. @param {{id?: string, text: string}} next @param {Partial<State>} settings */
+  const open = async ({ id = newId(), text: source }, settings, push = false) => {
     const packed = await packOf(source);
     if (!current.mounted) return;
     show({ id, text: source });
     current.packed = packed;
-    change({ ...settings, source: packed, draft: id }, settings !== undefined);
+    change({ ...settings, source: packed, draft: id }, push);
   };
-  const openLatest = () => open(savedDrafts()[0] ?? { text: catalog.starter });
+  const latestText = () => allDrafts()[0] ?? { text: catalog.starter };
 
-  const store = (/** @type {Draft[]} */ drafts) => {
-    const stored = local.set('drafts', JSON.stringify(drafts));
-    warn(stored ? '' : 'This browser cannot store your draft. Keep the link, or save the spec under Share.');
-  };
-
-  /** @param {string} next @param {boolean} replacesAll the edit starts another text, so the old one stays */
-  const edit = async (next, replacesAll) => {
-    const drafts = savedDrafts();
-    const own = drafts.find((draft) => draft.text === current.text);
-    const isOlderVersion = !own && drafts.some((draft) => draft.id === current.id);
-    const id = replacesAll || isOlderVersion ? newId() : own?.id ?? current.id;
-    const edited = { id, text: next, time: Date.now(), line: changedLine(current.text, next) };
-    const others = drafts.filter((draft) => draft.id !== id && draft.text !== next);
-    store(next.trim() ? [edited, ...others] : others);
-    show(edited);
+  /** @param {string} next @param {boolean} replacesMost */
+  const edit = async (next, replacesMost) => {
+    setCurrent(keepEdit(current, next, replacesMost));
     change({ checked: false });
 
     const packed = await packOf(next);
     if (current.text !== next || !current.mounted) return;
     current.packed = packed;
-    change({ source: packed, draft: id });
+    change({ source: packed, draft: current.id });
   };
   const discard = () => {
-    store(savedDrafts().filter((draft) => draft.text !== current.text));
-    change({ checked: false });
-    openLatest();
+    deleteDraft(current);
+    open(latestText(), { checked: false });
   };
 
-  const openLink = async () => {
+  // The link's settings and its check are those of a text that is missing.
+  const refuseLink = async () => {
+    await open(latestText(), initial(catalog, 'playground'));
+    setLinkDamaged(true);
+  };
+  const openLinkWithText = async () => {
     const { source, draft } = state;
     const linked = await unpack(source, catalog.maxSource).catch(() => undefined);
     if (current.packed !== source || !current.mounted) return;
     if (linked === undefined) {
-      warn('The spec in this link is truncated, damaged or too large, and was not opened.');
-      openLatest();
+      await refuseLink();
       return;
     }
     show({ id: draft || newId(), text: linked.replace(/\r\n?/g, '\n') });
     change({ draft: current.id });
   };
+  const openLinkWithoutText = () => {
+    const named = allDrafts().find(({ id }) => id === state.draft); // it may be too large for a link
+    const hasLostText = !named && (state.draft !== '' || state.checked);
+    return hasLostText ? refuseLink() : open(named ?? latestText(), { checked: false });
+  };
   useLayoutEffect(() => {
     if (state.source === current.packed && state.draft === current.id) return;
     current.packed = state.source;
     setOpening(true);
-    if (state.source === '') openLatest();
-    else openLink();
+    if (state.source === '') openLinkWithoutText();
+    else openLinkWithText();
   }, [state.source, state.draft]);
 
-  const drafts = savedDrafts();
-  const isSaved = drafts.some((draft) => draft.text === text);
-  const newer = isSaved || isOpening ? undefined : drafts.find((draft) => draft.id === current.id);
-  return { text, warning, drafts, isSaved, newer, open, edit, discard };
+  const drafts = allDrafts();
+  const own = isOpening ? undefined : drafts.find(({ id }) => id === current.id);
+  const isSaved = own !== undefined && own.text === text;
+  return {
+    text, openings, isOpening, isLinkDamaged, drafts, isSaved, newer: isSaved ? undefined : own,
+    open, edit, discard, forgetLink: () => setLinkDamaged(false),
+  };
 }

@@ -52,14 +52,14 @@ const typeOverSelection = cm.EditorView.domEventHandlers({
   },
 });
 
-/** Reports whether an edit leaves nothing of the text before it. @param {cm.EditorView['state']} before @param {{iterChangedRanges(use: (from: number, to: number) => void): void}} changes */
-function replacesAll(before, changes) {
+/** Reports whether an edit removes more than half of the text. @param {cm.EditorView['state']} before @param {{iterChangedRanges(use: (from: number, to: number) => void): void}} changes */
+function replacesMost(before, changes) {
   let replaced = 0;
   changes.iterChangedRanges((from, to) => { replaced += to - from; });
-  return replaced === before.doc.length;
+  return replaced > before.doc.length / 2;
 }
 
-/** @param {HTMLElement} host @param {{onEdit: (text: string, replacesAll: boolean) => void, onCheck: () => void}} listeners */
+/** @param {HTMLElement} host @param {{onEdit: (text: string, replacesMost: boolean) => void, onCheck: () => void}} listeners */
 export function createEditor(host, { onEdit, onCheck }) {
   // In a shadow root CodeMirror uses constructed style sheets, which the page's
   // content security policy allows; elsewhere it would add a <style> element.
@@ -74,16 +74,15 @@ export function createEditor(host, { onEdit, onCheck }) {
       cm.keymap.of([{ key: 'Mod-Enter', run: () => { onCheck(); return true; } }, ...cm.defaultKeymap, ...cm.historyKeymap]),
       cm.EditorView.contentAttributes.of({ 'aria-label': 'Spec', tabindex: '0' }),
       cm.EditorView.updateListener.of((update) => {
-        if (update.docChanged) onEdit(update.state.doc.toString(), replacesAll(update.startState, update.changes));
+        if (update.docChanged) onEdit(update.state.doc.toString(), replacesMost(update.startState, update.changes));
       }),
     ],
   });
   let view = open('');
   const clamp = (/** @type {number} */ offset) => Math.min(offset, view.state.doc.length);
   return {
-    /** Another text gets a new view, or Undo would turn one draft into another. @param {string} text */
+    /** Each opened text gets a new view, even an equal one, or Undo would turn one draft into another. @param {string} text */
     load(text) {
-      if (text === view.state.doc.toString()) return;
       view.destroy();
       view = open(text);
     },

@@ -1,7 +1,8 @@
 // @ts-check
 // Form fields for the parameters, durations and faults of a protocol.
 
-import { html, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { html, useContext, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { Replacements } from './hooks.js';
 import { labelOf } from './labels.js';
 import { Choice, onValue, sentence } from './parts.js';
 import { usePendingChange } from './results.js';
@@ -20,7 +21,8 @@ export const errorAt = (errors, ...flags) => errors.find((e) => flags.some((flag
 function TextBox({ id, param, label, placeholder, value, onChange, error }) {
   const [text, setText] = useState(value);
   const parse = (/** @type {string} */ typed) => (param.kind === 'time' ? withUnit(typed) : typed.trim());
-  useLayoutEffect(() => setText((typed) => (parse(typed) === value ? typed : value)), [value]);
+  // An invalid text never became the value, so other settings replace it even if they have the same value.
+  useLayoutEffect(() => setText((typed) => (parse(typed) === value ? typed : value)), [value, useContext(Replacements)]);
   const problemIn = (/** @type {string} */ typed) => (placeholder && parse(typed) === '' ? '' : problemOf(param, parse(typed)));
   const problem = text === value ? '' : problemIn(text);
   const note = problem ? `Enter ${problem}.` : error?.message;

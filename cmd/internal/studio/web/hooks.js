@@ -1,7 +1,10 @@
 // @ts-check
 // Hooks for engine requests and window events.
 
-import { useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { createContext, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+
+/** Counts how often the settings were replaced as a whole: by a button, a link, Back or Forward. */
+export const Replacements = createContext(0);
 
 /** Repeats every failed request of the page, since one cause, such as a stopped server, fails many. */
 const retryFailed = () => window.dispatchEvent(new Event('retry'));
@@ -41,7 +44,10 @@ export function useQuery(backend, op, body, { wait = 0, live = false, onProgress
       if (!signal.aborted) onProgress?.(all, key);
     };
     const send = () => backend.ask(op, JSON.parse(key), { signal, onProgress: (p) => reports.push(p) === 1 && requestAnimationFrame(flush) }).then(
-      (result) => merge({ busy: false, result, resultKey: key }),
+      (result) => {
+        merge({ busy: false, result, resultKey: key });
+        window.dispatchEvent(new Event('responded'));
+      },
       (error) => merge({ busy: false, error: error.field ? error : Object.assign(error, { retry: retryFailed }) }),
     );
     const timer = got.result && wait ? setTimeout(send, wait) : void send();
@@ -51,6 +57,7 @@ export function useQuery(backend, op, body, { wait = 0, live = false, onProgress
     };
   }, [backend, op, key, attempt]);
   useWindow('retry', () => got.error?.retry && setAttempt(attempt + 1));
+  useWindow('responded', () => got.error?.isUnreachable && setAttempt(attempt + 1));
   return {
     ...(got.key === wanted ? got : { result: got.result }),
     busy: got.key === wanted ? Boolean(got.busy) : wanted !== '',
@@ -88,4 +95,10 @@ export function useWindow(name, listener) {
     window.addEventListener(name, (event) => latest.current(event), { signal: controller.signal });
     return () => controller.abort();
   }, [name]);
+}
+
+/** Renders a component again after each event, because it reads something outside its state. @param {keyof WindowEventMap} name */
+export function useRerenderOn(name) {
+  const [, setCount] = useState(0);
+  useWindow(name, () => setCount((n) => n + 1));
 }

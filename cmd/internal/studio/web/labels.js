@@ -2,7 +2,7 @@
 // What the page calls the settings, and the engine's errors in those words.
 
 import { sentence } from './parts.js';
-import { boundOf, flagsOf } from './state.js';
+import { boundOf, flagsOf, paramOf } from './state.js';
 
 /** Turns a flag into a label: "Renew deadline". @param {string} flag */
 export const labelOf = (flag) => flag.replaceAll('-', ' ').replace(/\bttl\b/, 'TTL').replace(/^./, (letter) => letter.toUpperCase());
@@ -27,12 +27,17 @@ const relations = { '<': 'less than', '<=': 'at most', '>': 'more than', '>=': '
  */
 export function inPageWords(error, protocol, labels = {}) {
   if (!error?.field) return error;
+  const [, setting] = /^setup\.params\.(.+)/.exec(error.field) ?? [];
+  if (setting && !paramOf(protocol, setting)) { // only the playground's parameters come and go
+    return { name: error.name, field: error.field, message: `The spec has no parameter “${setting}”. Press Reset to clear the settings.` };
+  }
   const label = (/** @type {string} */ name) => {
     const flag = name.replace(/^--/, '').toLowerCase().replaceAll('_', '-');
     return flagsOf(protocol).some((p) => p.flag === flag) ? `“${labels[flag] ?? labelOf(flag)}”` : name;
   };
   const named = (/** @type {string} */ text) => text.replace(/--[a-z][\w-]*|\b[A-Z][A-Z\d_]+\b/g, label);
-  const text = error.message.replace(`${protocol.name}: `, '');
+  const prefix = `${protocol.name}: `;
+  const text = error.message.startsWith(prefix) ? error.message.slice(prefix.length) : error.message;
   const [, why, left, relation, right, values] = /^(.*): (.+) ([<>]=?) (.+) is false with (.+?)(?: \(with .*)?$/.exec(text) ?? [];
   const known = values?.split(' and ') ?? []; // of the sides that name a duration
   const side = (/** @type {string} */ expression) => (/[A-Z]/.test(expression) ? `${named(expression)} (${known.shift()})` : expression);

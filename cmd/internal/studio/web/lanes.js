@@ -59,7 +59,8 @@ function Row({ run, step, now, onStep }) {
     const time = (number === 1 || seconds !== run.moments[number - 1].seconds) && formatSeconds(seconds);
     return html`<span class="when">${step.time ? time : number}</span>${drawRow(run.view, step)}
       <span class="say">${signs[tone] && html`<span aria-hidden="true">${signs[tone]} </span>`}${capital(step.say || step.name)}
-        ${violated && html` <span class="badge">violates ${violated}</span>`}</span>`;
+        ${violated && html` <span class="badge">violates ${violated}</span>`}
+        ${run.jump?.step === number && html`<b class="fault remark">${capital(run.jump.says)}</b>`}</span>`;
   }, [run]);
   return html`<li class="row ${tone} ${number > now ? 'future' : ''}" data-step=${number} aria-current=${number === now ? 'step' : undefined}
     onClick=${() => onStep(number)}>${content}</li>`;

@@ -11,7 +11,7 @@ function fail(error) {
   if (error && error.name === 'AbortError') return;
   const box = document.getElementById('failures');
   box.hidden = false;
-  box.textContent = `Unexpected error: ${(error && error.message) || error}`;
+  render(html`Unexpected error: ${String((error && error.message) || error)} <button class="small" onClick=${() => { box.hidden = true; }}>Dismiss</button>`, box);
 }
 
 window.addEventListener('error', (event) => fail(event.error || event.message));

@@ -16,11 +16,12 @@ function Status({ moment }) {
 
 /**
  * role is "selected" or "other" where two runs stand side by side. span is the length
- * of the timeline in seconds; without it there is none. children replace the steps.
+ * of the timeline in seconds; without it there is none. note is a warning about the run. reason replaces
+ * the run's own, and children its steps.
  * @param {{run: Run, title: string, step: State['step'], onStep: Player['goto'], stale: boolean,
- *   evidence: import('./outcome.js').Evidence, role?: string, span?: number, children?: unknown}} props
+ *   evidence: import('./outcome.js').Evidence, role?: string, span?: number, note?: string, reason?: string, children?: unknown}} props
  */
-export function Pane({ run, title, step, onStep, stale, evidence, role = '', span, children }) {
+export function Pane({ run, title, step, onStep, stale, evidence, role = '', span, note, reason = run.reason, children }) {
   const outcome = judge(run, stale ? { busy: evidence.busy } : evidence);
   const now = stepIn(run, step);
   const timed = run.moments.at(-1)?.time && run.view.clients.length > 1 && run.view.known.holds && !run.view.first;
@@ -28,8 +29,9 @@ export function Pane({ run, title, step, onStep, stale, evidence, role = '', spa
     <div class="summary">
       <h2><span>${title}: <span class=${outcome.tone}><span aria-hidden="true">${'sign' in outcome ? outcome.sign : signs[outcome.tone]} </span>${outcome.title}</span></span>
         ${stale ? html`<${OutOfDate} />` : role === 'selected' && html`<span class="badge">selected</span>`}</h2>
-      <p>${!outcome.uneventful && html`<button class="link" data-go="outcome" onClick=${() => onStep(null)}>Step ${outcome.step}</button> `}${outcome.text}</p>
-      ${run.reason && html`<p class="reason">${run.reason}</p>`}
+      <p>${!outcome.uneventful && html`<button class="link" data-go="outcome" onClick=${() => onStep(null)}>Step ${outcome.step}</button>: `}${outcome.text}</p>
+      ${note && html`<p class="caveat">${note}</p>`}
+      ${reason && html`<p class="reason">${reason}</p>`}
       <p class="scope">${outcome.scope}${'except' in outcome && outcome.except && html` <span class="except">${outcome.except}.</span>`}</p>
       ${span && timed ? html`<${Timeline} ...${{ run, now, span }} />` : null}
       ${run.moments[now]?.status && html`<${Status} moment=${run.moments[now]} />`}

@@ -15,6 +15,9 @@ export const formatCount = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
 /** Adapts a function of a field's value to an event listener. @param {(value: string) => void} use */
 export const onValue = (use) => (/** @type {{target: HTMLInputElement}} */ event) => use(event.target.value);
 
+/** Keeps each flag in a text on one line, since a browser may break after any hyphen. @param {string} text */
+export const unbroken = (text) => text.split(/(--[a-z][\w-]*)/).map((part, i) => (i % 2 ? html`<span class="flag">${part}</span>` : part));
+
 /** @param {{error?: EngineError}} props */
 export function ErrorNote({ error }) {
   return error && html`<p class="error" role="alert">${error.message} ${error.retry && html`<button class="small" onClick=${error.retry}>Retry</button>`}</p>`;
@@ -64,7 +67,7 @@ export function CopyButton({ text, label = 'Copy', className = '' }) {
 
 /** @param {{text: string}} props */
 export function Command({ text }) {
-  return html`<div class="command"><pre><code>${text}</code></pre><${CopyButton} text=${text} className="small" /></div>`;
+  return html`<div class="command"><pre><code>${unbroken(text)}</code></pre><${CopyButton} text=${text} className="small" /></div>`;
 }
 
 /** @param {{what: string, progress?: Progress, cancel?: () => void}} props */
@@ -73,6 +76,9 @@ export function Busy({ what, progress, cancel }) {
   return html`<p class="busy">${what}… ${states > 1 && `${formatCount(states)} states `}
     ${cancel && html`<button class="small" onClick=${cancel}>Cancel</button>`}</p>`;
 }
+
+/** Keeps the place of a run that the engine has not returned yet. @param {{what: string}} props */
+export const Placeholder = ({ what }) => html`<div class="panel placeholder"><${Busy} what=${what} /></div>`;
 
 /** Shows that a query is running, was cancelled or failed. @param {{query: Query<unknown>, what: string}} props */
 export function QueryStatus({ query, what }) {

@@ -3,6 +3,7 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './vendor/preact.js';
 import { Explanation } from './checker.js';
+import { isRefused } from './draft-store.js';
 import { useDraft } from './draft.js';
 import { Faults, Field, Timing, errorAt } from './fields.js';
 import { fresh, useLatest, useQuery } from './hooks.js';
@@ -21,11 +22,12 @@ import { VerdictBar, evidenceOf, useCheck } from './verdict.js';
 /** @typedef {ReturnType<import('./editor.js').createEditor>} TextEditor */
 
 /**
- * @param {{text: string, inspection: Query<Inspection>, editor: TextEditor | null, onReady: (editor: TextEditor) => void,
- *   onEdit: (text: string, replacesAll: boolean) => void, onCheck: () => void}} props
+ * openings counts the texts that were opened. failures are those of the check of this text.
+ * @param {{text: string, openings: number, inspection: Query<Inspection>, error?: EngineError, failures?: Diagnostic[], editor: TextEditor | null,
+ *   onReady: (editor: TextEditor) => void, onEdit: (text: string, replacesMost: boolean) => void, onCheck: () => void}} props
  */
 function Editor(props) {
-  const { text, inspection, editor, onReady } = props;
+  const { text, openings, inspection, error, failures, editor, onReady } = props;
   const host = useRef(/** @type {HTMLElement | null} */ (null));
   const latest = useLatest(props);
   useEffect(() => {
@@ -33,15 +35,31 @@ function Editor(props) {
       onReady(createEditor(host.current, { onEdit: (...edit) => latest.current.onEdit(...edit), onCheck: () => latest.current.onCheck() }))));
   }, []);
   useEffect(() => editor?.destroy, [editor]);
-  useLayoutEffect(() => editor?.load(text), [editor, text]);
-  const diagnostics = fresh(inspection)?.diagnostics;
-  useLayoutEffect(() => diagnostics && editor?.mark(diagnostics), [editor, diagnostics]);
+  useLayoutEffect(() => editor?.load(text), [editor, openings]);
+
+  // The list stays while the user types, or it would flicker.
+  const inspected = error ? undefined : inspection.result;
+  const problems = [...failures ?? [], ...inspected?.diagnostics ?? []];
+  useLayoutEffect(() => {
+    if (!inspection.busy) editor?.mark(problems);
+  }, [editor, openings, inspection.busy, inspected, failures]);
   return html`<div class="editor" ref=${host}></div>
-    <div id="problems" role="status"><${ErrorNote} error=${inspection.error} />
-      ${diagnostics?.length === 0 && html`<p class="soft">No syntax or type errors.</p>`}
-      ${inspection.result?.diagnostics.map((d) => html`<p class=${d.severity === 'error' ? 'bad' : 'caveat'}>
-        <button class="link" onClick=${() => editor?.goto(d.from)}>Line ${d.line}</button> ${d.message}</p>`)}
+    <div id="problems" role="status"><${ErrorNote} error=${error} />
+      ${fresh(inspection) && !error && problems.length === 0 && html`<p class="soft">No syntax or type errors.</p>`}
+      ${problems.map((d) => html`<p class=${d.severity === 'error' ? 'bad' : 'caveat'}>
+        <button class="link" onClick=${() => editor?.goto(d.from)}>Line ${d.line}</button>: ${d.message}</p>`)}
     </div>`;
+}
+
+/** @param {{draft: ReturnType<typeof useDraft>}} props */
+function Notices({ draft: { isLinkDamaged, drafts, isSaved, newer, open } }) {
+  const refused = drafts.filter(isRefused).length;
+  return html`${isLinkDamaged && html`<p class="notice" role="alert" id="damaged">The spec in this link is truncated, damaged or too large, so nothing was checked.
+      ${' '}The editor has ${isSaved ? 'your latest draft' : 'the starter model'} instead.</p>`}
+    ${refused > 0 && html`<p class="notice" role="alert" id="refused">The browser’s storage is full or blocked, so ${refused === 1 ? 'a draft lasts' : `${refused} drafts last`} only
+      ${' '}until this page closes. Save your spec under Share, or delete other drafts.</p>`}
+    ${newer && html`<p class="notice" role="alert" id="older">This is an older version of your draft. An edit here starts another draft.
+      ${' '}<button class="link" onClick=${() => open(newer, { step: null }, true)}>Open the newest version</button></p>`}`;
 }
 
 /** @param {TabProps & {protocol: Protocol, error?: EngineError}} props */
@@ -97,7 +115,8 @@ function useRun(backend, check, request, protocol) {
 /** @param {TabProps} props */
 export function PlaygroundTab(props) {
   const { backend, catalog, state, onState } = props;
-  const { text, warning, drafts, isSaved, newer, open, edit, discard } = useDraft(props);
+  const draft = useDraft(props);
+  const { text, openings, drafts, isSaved, open, discard } = draft;
   const [editor, setEditor] = useState(/** @type {TextEditor | null} */ (null));
   const [wantedSpec, wantSpec] = useState('');
   const spec = useQuery(backend, 'source', wantedSpec ? { spec: wantedSpec } : null);
@@ -106,19 +125,28 @@ export function PlaygroundTab(props) {
   const inspection = useQuery(backend, 'inspect', text === undefined ? null : { setup: { source } }, { wait: 250 });
   const lastValid = useRef(/** @type {Protocol | undefined} */ (undefined));
   const protocol = lastValid.current = inspection.result?.protocol ?? lastValid.current;
-  const valid = Boolean(fresh(inspection)?.protocol);
+  const valid = !draft.isOpening && Boolean(fresh(inspection)?.protocol);
   const request = { setup: { source, params: state.params, faults: state.faults }, timing: state.timing };
   const check = useCheckOfDraft(backend, state.checked && valid ? request : null, state.draft);
   const { title, run, busy, shared } = useRun(backend, check, request, protocol);
   const error = protocol && inPageWords(check.query.error, protocol);
+  const specError = protocol ? inPageWords(inspection.error, protocol) : inspection.error;
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale: check.stale });
   const model = { name: 'playground.murphi', type: 'text/plain', text: text ?? '' };
-  useShare({ check: request, current: check.current && !busy, ...shared, model });
+  useShare({ check: request, current: check.current && !busy, hasRun: Boolean(run), ...shared, model });
 
   const change = (/** @type {Partial<State>} */ part) => onState({ ...state, ...part, step: null }, true);
   const defaults = initial(catalog, 'playground');
   const reset = () => change({ params: defaults.params, faults: defaults.faults, timing: defaults.timing });
+  // A spec that has not arrived must not replace a text with which the user has gone on.
+  const onEdit = (/** @type {string} */ next, /** @type {boolean} */ replacesMost) => {
+    wantSpec('');
+    draft.edit(next, replacesMost);
+  };
+  const onSpec = (/** @type {string} */ name) => (name === wantedSpec ? spec.retry() : wantSpec(name));
   const onCheck = () => {
+    wantSpec('');
+    draft.forgetLink();
     // Only the first check is that of the link, and keeps its step.
     onState({ ...state, checked: true, step: check.result ? null : state.step });
     check.query.retry();
@@ -133,7 +161,7 @@ export function PlaygroundTab(props) {
   };
   const startFrom = (/** @type {{id?: string, text: string}} */ next) => {
     wantSpec('');
-    open(next, defaults);
+    open(next, defaults, true);
   };
   const arrived = fresh(spec);
   useLayoutEffect(() => arrived && startFrom({ text: arrived.text }), [arrived]);
@@ -141,20 +169,19 @@ export function PlaygroundTab(props) {
   const overrides = Object.entries({ ...state.params, faults: state.faults, timing: state.timing })
     .filter(([, value]) => value).map(([flag, value]) => `--${flag} ${value}`).join(' ');
   const started = protocol && (check.result || (state.checked && valid));
-  const isRejected = state.checked && text !== undefined && !valid && !inspection.busy;
-  return html`${warning && html`<p class="notice" role="alert">${warning}</p>`}
-    ${newer && html`<p class="notice" role="alert" id="older">This is an older version of your draft. An edit here starts another draft.
-      ${' '}<button class="link" onClick=${() => open(newer, { step: null })}>Open the newest version</button></p>`}
+  const isRejected = state.checked && text !== undefined && !draft.isOpening && !valid && !inspection.busy;
+  return html`<${Notices} draft=${draft} />
     <div class="playground">
       <section class="source" aria-label="Editor">
-        <div class="buttons"><${StartFrom} ...${{ catalog, drafts }} onText=${startFrom} onSpec=${wantSpec} />
+        <div class="buttons"><${StartFrom} ...${{ catalog, drafts }} onText=${startFrom} onSpec=${onSpec} />
           ${isSaved && html`<button class="link" id="discard" onClick=${onDiscard}>Delete draft</button>`}
           <button class="main" id="check" title="Ctrl+Enter" onClick=${onCheck}>Check</button></div>
         <${ErrorNote} error=${spec.error} />
-        ${text !== undefined && html`<${Editor} ...${{ text, inspection, editor, onCheck }} onReady=${setEditor} onEdit=${edit} />`}
+        ${text !== undefined && html`<${Editor} ...${{ text, openings, inspection, editor, onCheck, onEdit }}
+          error=${specError} failures=${fresh(check.query)?.failures} onReady=${setEditor} />`}
       </section>
       <section class="results" aria-label="Result">
-        ${isRejected && html`<${ErrorNote} error=${inspection.error ?? new Error('Fix the errors in the spec first.')} />`}
+        ${isRejected && html`<${ErrorNote} error=${new Error('Nothing was checked. The reason is below the editor.')} />`}
         ${overrides && html`<p id="overrides">With <code>${overrides}</code> <button class="link" onClick=${reset}>Reset</button></p>`}
         ${started ? html`<${VerdictBar} check=${check} error=${error} more="explanation" />` : html`<${Guide} />`}
         ${protocol && flagsOf(protocol).length + protocol.faults.length > 0 && html`<${Disclosure} id="options" title="Parameters and faults">

@@ -12,7 +12,7 @@ import { Lanes } from './lanes.js';
 import { LessonLink } from './lessons.js';
 import { outcomeOf } from './outcome.js';
 import { Pane } from './pane.js';
-import { Busy, Choice, OutOfDate } from './parts.js';
+import { Choice, OutOfDate, Placeholder } from './parts.js';
 import { Controls, stepText, usePlayer } from './player.js';
 import { useResult } from './results.js';
 import { ProtocolPicker } from './settings.js';
@@ -100,7 +100,7 @@ export function QueueTab(props) {
   const herdRequest = hasHerd ? runRequest(withValues(state, { watch: 'parent' }), protocol) : null;
   const herd = useResult(backend, 'run', herdRequest);
   const player = useQueuePlayer(run, state.step, (step) => onState({ ...state, step }), { stale, selected: true, isFound });
-  useShare({ check: request, current: check.current && !stale, run: isFound || !run ? undefined : runRequest(state, protocol) });
+  useShare({ check: request, current: check.current && !stale, hasRun: Boolean(run), run: isFound || !run ? undefined : runRequest(state, protocol) });
 
   const fails = run !== undefined && outcomeOf(run).tone === 'bad';
   const evidence = { ...evidenceOf(check), excluded: !coversSchedule(state, protocol), clients: isReduced ? clients : undefined };
@@ -114,8 +114,8 @@ export function QueueTab(props) {
     <${VerdictBar} check=${check} error=${inPageWords(shown.error ?? herd.error, protocol)} more="advice">
       <span id="clients-checked" class=${isReduced ? 'caveat' : 'soft'}>Checked with ${clients} clients${isReduced && `; ${clients + 1} are too many for the studio`}.</span><//>
     <${Unplayable} reason=${shown.unplayable} />
-    ${!run && schedule.busy && html`<div class="pair"><${Placeholder} what="Playing the schedule" /></div>`}
-    ${run && html`<div class="pair" aria-busy=${shown.busy}>
+    ${!run && shown.busy && html`<div class="pair"><${Placeholder} what="Playing the schedule" /></div>`}
+    ${run && html`<div class="pair queues" aria-busy=${shown.busy}>
       <div><${Pane} ...${{ title, run, stale, evidence }} step=${player.now} onStep=${player.goto}>
           <${QueueView} run=${run} now=${player.now} name="own" />
           ${fails && html`<${Lanes} run=${run} now=${player.now} onStep=${player.goto} label="Steps: ${title}" />`}<//>
@@ -136,9 +136,6 @@ function useQueuePlayer(run, step, onStep, { stale, selected = false, isFound = 
   const opening = run && !isFound ? handOvers(run)[0] : undefined;
   return usePlayer(run, step, onStep, { stale, shortcuts: selected, opening: opening && opening.step - 1 });
 }
-
-/** Keeps the place of a run that the engine has not returned yet. @param {{what: string}} props */
-const Placeholder = ({ what }) => html`<div class="panel placeholder"><${Busy} what=${what} /></div>`;
 
 /** @param {{run: Run, stale: boolean}} props */
 function Herd({ run, stale }) {

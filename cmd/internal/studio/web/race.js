@@ -1,7 +1,7 @@
 // @ts-check
 // The Race tab: the check of every schedule, and one schedule without and with fencing.
 
-import { html, useLayoutEffect, useState } from './vendor/preact.js';
+import { html } from './vendor/preact.js';
 import { Explanation } from './checker.js';
 import { Inspector } from './inspector.js';
 import { inPageWords, mainLabels } from './labels.js';
@@ -9,49 +9,15 @@ import { LessonLink } from './lessons.js';
 import { PhaseMap } from './map.js';
 import { useOfferedControls } from './offered.js';
 import { Pane } from './pane.js';
-import { Disclosure } from './parts.js';
+import { Disclosure, Placeholder } from './parts.js';
 import { Controls, usePlayer } from './player.js';
-import { useResult } from './results.js';
-import { Settings } from './settings.js';
+import { LockPicker, Settings } from './settings.js';
 import { useShare } from './share.js';
-import { boundOf, checkRequest, coversSchedule, hasToken, isOffered, ofCheck, pastLease, protocolOf, runRequest, valueOf, withParams } from './state.js';
+import { isSameSchedule, useExample, useSide } from './sides.js';
+import { boundOf, checkRequest, hasToken, isOffered, ofCheck, pastLease, protocolOf, runRequest, valueOf, withParams } from './state.js';
 import { spanOf } from './timeline.js';
 import { Tolerances } from './tolerances.js';
-import { Unplayable, VerdictBar, evidenceOf, useCheck, useShown } from './verdict.js';
-
-/**
- * Plays the schedule of some settings, checks all others, and chooses the run to show.
- * @param {TabProps} props
- * @param {State | null} state null asks for nothing
- * @param {{selected: boolean}} options
- */
-function useSide({ backend, catalog }, state, { selected }) {
-  const protocol = protocolOf(catalog, state?.protocol);
-  const schedule = useResult(backend, 'run', state && protocol.scripted ? runRequest(state, protocol) : null, { live: true });
-  // When the page opens, the selected schedule has the engine to itself.
-  const [started, setStarted] = useState(false);
-  useLayoutEffect(() => setStarted(started || !selected || !schedule.busy), [schedule.busy]);
-  const excluded = Boolean(state && !coversSchedule(state, protocol));
-  // The other side has no verdict bar, and only shows the exceptions to a SAFE.
-  const explained = selected ? undefined : excluded ? [] : ['safe'];
-  const request = state && started ? checkRequest(state, protocol) : null;
-  const check = useCheck(backend, request, explained);
-  const shown = useShown(schedule, check, !protocol.scripted || state?.show === 'every');
-  const playable = protocol.scripted && !shown.unplayable;
-  const evidence = { ...evidenceOf(check), busy: check.query.busy || !started, excluded };
-  return { ...shown, run: playable || shown.isFound ? shown.run : undefined, check, evidence, started, playable, request };
-}
-
-/**
- * Makes a SAFE side follow the counterexample of the other side. Its own schedule would end well for
- * another reason, as if fencing had kept a session alive.
- * @param {Backend} backend @param {ReturnType<typeof useSide>} side @param {ReturnType<typeof useSide>} opposite
- */
-function useSameRun(backend, side, opposite) {
-  const follows = opposite.isFound && side.check.result?.verdict === 'safe';
-  const query = useResult(backend, 'check', follows && side.request ? { ...side.request, brief: true, example: true } : null);
-  return follows ? { ...side, run: query.result?.example, stale: query.stale, busy: side.busy || query.busy, example: true } : { ...side, example: false };
-}
+import { Unplayable, VerdictBar } from './verdict.js';
 
 /** @param {TabProps} props */
 export function RaceTab({ backend, catalog, state: linked, onState, openTab }) {
@@ -62,19 +28,19 @@ export function RaceTab({ backend, catalog, state: linked, onState, openTab }) {
   const comparable = hasToken(protocol);
   const fenced = comparable && valueOf(state, protocol, 'guard') !== 'none';
   const selected = useSide(props, state, { selected: true });
-  const alone = !selected.playable || (state.show === 'every' && selected.isFound);
+  const alone = Boolean(selected.unplayable) || (state.show === 'every' && selected.isFound);
   const paired = comparable && state.compare && !alone;
   const opposite = paired && selected.started ? withParams(state, catalog, { guard: fenced ? 'none' : 'reject-lower' }) : null;
   const beside = useSide(props, opposite, { selected: false });
-  const own = useSameRun(backend, selected, paired ? beside : selected);
-  const other = useSameRun(backend, beside, selected);
+  const own = useExample(backend, selected, paired ? beside : selected);
+  const other = useExample(backend, beside, selected);
   const { check, run } = own;
   // Only a SAFE that the verdict bar does not share needs a warning of its own.
   const aside = check.stale || other.check.result?.verdict !== check.result?.verdict;
   const request = checkRequest(state, protocol);
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale: own.stale });
   const isSchedule = run && !own.isFound && !own.example;
-  useShare({ check: request, current: check.current && !own.stale, run: isSchedule ? runRequest(state, protocol) : undefined, example: Boolean(run) && own.example });
+  useShare({ check: request, current: check.current && !own.stale, hasRun: Boolean(run), run: isSchedule ? runRequest(state, protocol) : undefined, example: Boolean(run) && own.example });
 
   const open = (/** @type {State} */ next) => {
     onState({ ...next, note: null, step: null }, true);
@@ -88,20 +54,31 @@ export function RaceTab({ backend, catalog, state: linked, onState, openTab }) {
   const span = timeline ? Math.max(pastLease(state, protocol), ...sides.map((side) => side.run?.moments.at(-1)?.seconds ?? 0)) : run?.bars && spanOf(run);
   const titleOf = (/** @type {typeof own} */ side) => {
     if (comparable && !alone) return (side === own) === fenced ? 'With fencing' : 'Without fencing';
-    return side.isFound ? 'Counterexample' : 'This schedule';
+    return side.isFound ? 'Counterexample' : side.example ? 'Example' : 'This schedule';
   };
   const switchTo = alone ? (own.missed ? comparable && 'Compare with fencing' : 'Back to the schedule') : !own.isFound && 'Counterexample';
+  // A side shows its own counterexample if the schedule misses it.
+  const differ = paired && run && other.run && !own.stale && !other.stale && !isSameSchedule(run, other.run);
+  const note = differ ? `This is not the same schedule as ${titleOf(own).toLowerCase()}.` : '';
+  const paneOf = (/** @type {typeof own} */ side) => {
+    const title = titleOf(side);
+    if (!side.run) {
+      const isComputed = side.busy || !selected.started;
+      return isComputed ? html`<${Placeholder} key=${title} what=${paired ? `Checking ${title.toLowerCase()}` : 'Checking'} />` : html`<div key=${title}></div>`;
+    }
+    const repeatsReason = side === other && side.run.reason === run?.reason;
+    return html`<${Pane} key=${title} ...${{ title, span }} reason=${repeatsReason ? '' : side.run.reason} run=${side.run} stale=${side.stale} evidence=${{ ...side.evidence, aside: side === other && aside }}
+      role=${!paired ? '' : side === own ? 'selected' : 'other'} note=${side === other ? note : ''} step=${state.step} onStep=${player.goto} />`;
+  };
   return html`<div class="race ${timeline ? '' : 'steps-only'}">
+    <${LockPicker} ...${props} />
     <div class="stage">
       <p class="start"><${LessonLink} id=${fenced ? 'fencing' : 'longer-ttl'} ...${{ catalog, openTab }} /></p>
-      <${VerdictBar} check=${check} error=${error} more="explanation">${check.result?.run && own.playable && switchTo && html`<button
+      <${VerdictBar} check=${check} error=${error} more="explanation">${check.result?.run && !own.unplayable && switchTo && html`<button
         class="small" id="switch-run" onClick=${() => open({ ...state, show: alone ? 'schedule' : 'every' })}>${switchTo}</button>`}<//>
-      ${run && !own.isFound && html`<p class="intro">${run.intro}</p>`}
+      ${run?.intro && html`<p class="intro">${differ && `${titleOf(own)}: `}${run.intro}</p>`}
       <${Unplayable} reason=${own.unplayable} />
-      <div class="panes" aria-busy=${own.busy || other.busy}>${sides.map((side) => (side.run
-        ? html`<${Pane} key=${titleOf(side)} title=${titleOf(side)} run=${side.run} stale=${side.stale} evidence=${{ ...side.evidence, aside: side === other && aside }} span=${span}
-          role=${!paired ? '' : side === own ? 'selected' : 'other'} step=${state.step} onStep=${player.goto} />`
-        : html`<div key=${titleOf(side)}></div>`))}</div>
+      <div class="panes" aria-busy=${own.busy || other.busy}>${sides.map(paneOf)}</div>
       ${run && html`<${Controls} ...${{ run, player }}>${comparable && !alone && html`<label class="check">
         <input type="checkbox" id="compare" checked=${state.compare} onChange=${() => onState({ ...state, compare: !state.compare }, true)} />Side by side</label>`}<//>`}
     </div>

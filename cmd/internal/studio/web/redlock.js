@@ -9,7 +9,7 @@ import { inPageWords, mainLabels } from './labels.js';
 import { LessonLink } from './lessons.js';
 import { useOfferedControls } from './offered.js';
 import { Pane } from './pane.js';
-import { Choice } from './parts.js';
+import { Choice, Placeholder } from './parts.js';
 import { Controls, usePlayer } from './player.js';
 import { useResult } from './results.js';
 import { ProtocolPicker } from './settings.js';
@@ -83,13 +83,14 @@ export function RedlockTab(props) {
   const { run, isFound, stale, ...shown } = useShown(schedule, check);
   const error = inPageWords(shown.error, protocol, mainLabels(state, protocol));
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }), { stale });
-  useShare({ check: request, current: check.current && !stale, run: isFound || !run ? undefined : runRequest(state, protocol) });
+  useShare({ check: request, current: check.current && !stale, hasRun: Boolean(run), run: isFound || !run ? undefined : runRequest(state, protocol) });
   const clocks = state.jump ? 'Kleppmann’s race: if a clock jumps far enough to expire a key, a second client can get a majority too.' : 'Here all clocks keep time.';
   return html`<p class="intro">A client holds the lock with its key on a majority of the Redis nodes. ${clocks}
       ${' '}<${LessonLink} id="redlock" ...${{ catalog, openTab }} /></p>
     <${Toolbar} ...${{ ...props, state, protocol, error }} />
     <${VerdictBar} check=${check} error=${error} more="advice" />
     <${Unplayable} reason=${shown.unplayable} />
+    ${!run && shown.busy && html`<div class="pair"><${Placeholder} what="Checking" /></div>`}
     ${run && !isFound && html`<p class="lead" id="story">${run.intro}</p>`}
     ${run && html`<div class="pair" aria-busy=${shown.busy}>
       <div><${Pane} title=${isFound ? 'Counterexample' : 'This schedule'} run=${run} stale=${stale} step=${state.step} onStep=${player.goto}

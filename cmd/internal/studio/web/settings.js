@@ -24,7 +24,7 @@ export function ProtocolPicker({ protocols, value, onPick }) {
     return [...new Set(sorted.map(groupOf))].map((group) => html`<optgroup label=${group}>
       ${sorted.filter((p) => groupOf(p) === group).map((p) => html`<option value=${p.name}>${p.name}</option>`)}</optgroup>`);
   }, [protocols]);
-  return html`<label class="picker">Product or protocol<select id="protocol" value=${value} onChange=${onValue(onPick)}>${options}</select></label>`;
+  return html`<label class="picker"><span>Product or protocol</span><select id="protocol" value=${value} onChange=${onValue(onPick)}>${options}</select></label>`;
 }
 
 /** The remaining parameters that have an effect, by group. @param {SettingsProps} props */
@@ -49,7 +49,7 @@ function MoreSettings(props) {
  * settings first. The lock then gets its default, and the note says why.
  * @param {TabProps} props
  */
-function LockPicker(props) {
+export function LockPicker(props) {
   const { backend, catalog, state } = props;
   const [pending, setPending] = useState('');
   usePendingChange(pending !== '');
@@ -88,8 +88,7 @@ export function Settings(props) {
   const untouched = state.faults === '' && state.timing === 'any' && state.stop !== 'none' && isAboutPauses(protocol);
   const timed = { ...(untouched ? withSchedule(state, protocol, {}) : state), timing: 'bounded' };
   return html`<section class="settings" aria-label="Settings">
-    <div class="product"><${LockPicker} ...${props} />
-      <p class="hint" id="about">${protocol.title.replace(/,? (no|without) (guard|fencing).*$/, '')}${protocol.base && `, modelled by ${protocol.base}`}.</p></div>
+    <p class="hint" id="about">${protocol.title.replace(/,? (no|without) (guard|fencing).*$/, '')}${protocol.base && `, modelled by ${protocol.base}`}.</p>
     ${lease && html`<${Duration} key="ttl ${protocol.name}" id="ttl" label=${labels[protocol.lease]} value=${lease}
       reach=${secondsOf(state.for)} error=${errorAt(errors, protocol.lease)}
       onChange=${(/** @type {string} */ v) => change('lease', withParams(timed, catalog, { [protocol.lease]: v }), false)} />`}

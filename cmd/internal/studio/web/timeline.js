@@ -8,6 +8,7 @@ import { signs, toneOf } from './outcome.js';
 import { formatSeconds } from './time.js';
 
 const axisColumns = 32; // characters that fit along the axis on a phone
+const maxLeaseRatio = 100; // to the length of the run
 
 /** The intervals of steps in which a client holds the lock. @param {View} view @param {string} client */
 function tenures({ belief, clients }, client) {
@@ -33,11 +34,19 @@ function handOver(view) {
   return [first, others.find((t) => first && t.from >= first.to) ?? others.at(-1)];
 }
 
-/** The length of an axis that fits a run and its leases, in seconds; 0 if no time passes. @param {Run} run */
-export const spanOf = ({ bars = [], moments }) => 1.15 * Math.max(moments.at(-1)?.seconds ?? 0, ...bars.map((bar) => bar.due ?? 0));
+/**
+ * The length of an axis that fits a run and its leases, in seconds; 0 if no time passes. It leaves out
+ * the end of a lease that would dwarf the run, such as an idle timeout of hours.
+ * @param {Run} run
+ */
+export function spanOf({ bars = [], moments }) {
+  const length = moments.at(-1)?.seconds ?? 0;
+  const expiries = bars.map((bar) => bar.due ?? 0).filter((due) => length === 0 || due <= maxLeaseRatio * length);
+  return 1.15 * Math.max(length, ...expiries);
+}
 
 /** @param {{run: Run, now: number, span: number}} props span is the length of the axis, in seconds */
-export function Timeline({ run: { view, moments, writes, bars = [] }, now, span }) {
+export function Timeline({ run: { view, moments, writes, bars = [], waits = [], jump }, now, span }) {
   const time = (/** @type {number} */ step) => moments[step].seconds;
   const percent = (/** @type {number} */ seconds) => `${(100 * seconds) / span}%`;
   const x = (/** @type {number} */ step) => percent(time(step));
@@ -51,6 +60,10 @@ export function Timeline({ run: { view, moments, writes, bars = [] }, now, span 
   // A bar grows as the run is played. It has one of its two shortest labels.
   const draw = (/** @type {Bar} */ { kind, from, start, end, labels }) => html`<span class="span ${kind} ${later(from)}" title=${labels[0]}
     style=${{ left: percent(start), width: percent(Math.max(0, Math.min(end, time(now)) - start)) }}>${labels.slice(-2).find((l) => l.length <= (axisColumns * (end - start)) / span) ?? labels.at(-1)}</span>`;
+
+  // A wait is short, so its label follows it.
+  const drawWait = (/** @type {Bar} */ { track, from, start, end }) => html`<span class="wait ${later(from)}"
+    style=${{ left: percent(start), width: percent(end - start) }}><i>${track} ${formatSeconds(end - start)}</i></span>`;
 
   // Each client's most telling write, in the order of arrival.
   const shown = [a, b].flatMap((client) => {
@@ -68,7 +81,7 @@ export function Timeline({ run: { view, moments, writes, bars = [] }, now, span 
   });
 
   // A clock jump takes no time, so it has a mark instead of a bar. Jumps at the same time share one.
-  const jumps = view.steps.filter((step) => step.fault === 'clock-jump').map((step) => step.number);
+  const jumps = view.steps.filter((step) => step.fault === 'clock-jump').map((step) => step.number).concat(jump?.step ?? []);
   const jumpMarks = jumps.flatMap((step) => {
     const together = jumps.filter((other) => time(other) === time(step));
     if (step !== together[0]) return [];
@@ -85,7 +98,7 @@ export function Timeline({ run: { view, moments, writes, bars = [] }, now, span 
     <b>${a}’s lease</b><div>${expiry <= span && html`<span class="expiry" style=${{ left: percent(expiry) }}>lease ends</span>`}
       ${leases.map(draw)}</div>
     ${jumps.length > 0 && html`<b>Clocks</b><div>${jumpMarks}</div>`}
-    <b>Client ${a}</b><div>${barsOf('fault', a).map(draw)}</div>
+    <b>Client ${a}</b><div>${barsOf('fault', a).map(draw)}${waits.map(drawWait)}</div>
     <b class="tall">Storage</b><div>${arrivals}</div>
     <b>Client ${b}</b><div>${barsOf('fault', b).map(draw)}
       ${second && html`<span class="span acts ${later(second.from)}" style=${{ left: x(second.from) }}>acquires</span>`}</div>

@@ -4,7 +4,7 @@
 
 import { html, useRef } from './vendor/preact.js';
 import { fresh, useQuery } from './hooks.js';
-import { Busy, ErrorNote, OutOfDate, QueryStatus, Verdict, capital } from './parts.js';
+import { Busy, ErrorNote, OutOfDate, QueryStatus, Verdict, capital, unbroken } from './parts.js';
 import { useHasPendingChange, useResult } from './results.js';
 
 /** @typedef {ReturnType<typeof useCheck>} CheckState */
@@ -51,7 +51,7 @@ export const Unplayable = ({ reason }) => reason && html`<p class="hint" id="unp
 const answerOf = ({ details, result, stale }) => (stale ? result : fresh(details) ?? result)?.answer;
 
 /** Shows `a command` in a sentence as code. @param {string} text */
-const withCode = (text) => text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
+const withCode = (text) => text.split('`').map((part, i) => (i % 2 ? html`<code>${unbroken(part)}</code>` : unbroken(part)));
 
 /** Moves the view and the focus to a section. @param {string} id */
 function reveal(id) {
@@ -107,8 +107,8 @@ function Finding({ finding }) {
     <ol>${finding.steps.map(({ number, time, text, fault, outcome }) => html`<li value=${number}>
       ${time && `${time} `}${text}${fault && html` <strong>[fault: ${fault}]</strong>`}${outcome && html` <strong>[${outcome}]</strong>`}</li>`)}</ol>
     <dl class="figures">${finding.fix && html`<dt>Fix</dt><dd>${withCode(finding.fix)}</dd>`}
-      ${finding.verify && html`<dt>Verify</dt><dd><code>${finding.verify}</code></dd>`}
-      ${finding.draw && html`<dt>Draw</dt><dd><code>${finding.draw}</code></dd>`}</dl>
+      ${finding.verify && html`<dt>Verify</dt><dd><code>${unbroken(finding.verify)}</code></dd>`}
+      ${finding.draw && html`<dt>Draw</dt><dd><code>${unbroken(finding.draw)}</code></dd>`}</dl>
   </section>`;
 }
 
@@ -121,7 +121,7 @@ export function Advice({ check }) {
     ${answer.exposed && html`<p>${answer.exposed}</p>`}
     ${answer.risks.length > 0 && html`<ul>${answer.risks.map((text) => html`<li>${withCode(capital(text))}</li>`)}</ul>`}
     <dl class="figures">${answer.facts.map(({ label, texts, command }) => html`<dt>${label}</dt>
-      <dd>${texts.map((text) => html`<div>${command ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
+      <dd>${texts.map((text) => html`<div>${command ? html`<code>${unbroken(text)}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
     ${answer.findings.map((finding) => html`<${Finding} finding=${finding} />`)}
   </div>`;
 }
