@@ -66,7 +66,9 @@ func (b *tab) hasTheVerdictOfCheck(t *testing.T) {
 	}
 
 	args := value[[]string](b, visibleSettings)
-	if shown, want := b.text("#verdict .verdict"), verdictOfCheck(t, args...); shown != want || shown == "INCOMPLETE" {
+	shown, want := b.text("#verdict .verdict"), verdictOfCheck(t, args...)
+	mayGetStuck := strings.Contains(b.text("#headline"), "gets stuck") // no setting decides that
+	if shown != want || shown == "INCOMPLETE" && !mayGetStuck {
 		t.Errorf("check %s is %s, and the page says: %s", args, want, b.text("#verdict"))
 	}
 	ignored := value[string](b, `$$("#advice dt").find((e) => e.textContent === "Ignored")?.nextElementSibling.textContent ?? ""`)
@@ -97,7 +99,7 @@ func TestEveryLockOfEveryListHasTheVerdictOfCheck(t *testing.T) {
 		b := open(t, inProgram(), "", usual)
 		b.eachLock(t, func(string) {
 			b.hasTheVerdictOfCheck(t)
-			b.until(`$(".error") || !$(".pane + :empty, .panes > :empty + .pane")`) // the run beside it may fail too
+			b.until(`$(".error") || !$(".placeholder, .pane + :empty, .panes > :empty + .pane")`) // the run beside it may fail too
 			if value[bool](b, `$("[name=stop][value=pause]")?.checked === false`) {
 				b.pick("stop", "pause")
 				b.until(settled)
@@ -153,8 +155,8 @@ func TestEveryLockOpensOnItsOwnCode(t *testing.T) {
 	b := open(t, inProgram(), "#v=1&tab=code", usual)
 	b.eachLock(t, func(lock string) {
 		b.until(`$(".error") || $("#code:not(.stale) #code-heading") && Boolean($("pre.code")) !== $("#code-heading").textContent.includes("no code")`)
-		if problem, language := b.text(".error"), b.text(".languages label:has(:checked)"); problem != "" || strings.Contains(language, "generic") {
-			t.Errorf("%s opens on %q: %s", lock, language, problem)
+		if problem, recipe := b.text(".error"), b.text("#recipe"); problem != "" || strings.Contains(recipe, "has no recipe in") {
+			t.Errorf("%s opens on %q: %s", lock, recipe, problem)
 		}
 	})
 }
