@@ -35,6 +35,12 @@ type Entry struct {
 	// Limits lists the values that the product clamps or refuses. A product has those of
 	// its base too.
 	Limits []Limit `yaml:"limits"`
+	// FixedIntervals lists, by flag, the durations that a product has no setting for. Its protocol has.
+	FixedIntervals map[string]FixedInterval `yaml:"fixed"`
+	// Refuses says, as a clause, why a question that other locks answer makes no sense for this one, or
+	// is not modelled. A key is a flag, or a flag, a space and a value. That for "outage" counts only if
+	// the client's loops have no model. It is inherited like NotApplicable.
+	Refuses map[string]string `yaml:"refuses"`
 	// Takeover says how long the lock is blocked after its holder stops. A protocol inherits it
 	// from the first entry in its file, and a product from its base.
 	Takeover Takeover `yaml:"takeover"`
@@ -325,6 +331,7 @@ func (e Entry) inherit(base Entry) Entry {
 	e.Limits = slices.Concat(base.Limits, e.Limits)
 	isMet := func(c Caveat) bool { return slices.Contains(c.NotFor, e.Name) }
 	e.Caveats = slices.DeleteFunc(slices.Concat(base.Caveats, e.Caveats), isMet)
+	e.Conditions = slices.DeleteFunc(e.Conditions, isMet)
 	e.Contrasts = slices.Concat(base.Contrasts, e.Contrasts)
 	if e.Restriction == "" {
 		e.Restriction, e.Restricts = base.Restriction, base.Restricts
@@ -348,6 +355,7 @@ func (e *Entry) shareWithFamily(from Entry) {
 	e.UndoTitles = from.UndoTitles
 	e.Conditions = slices.Concat(from.Conditions, e.Conditions)
 	e.Prevention = overlay(from.Prevention, e.Prevention)
+	e.Refuses = overlay(from.Refuses, e.Refuses)
 	e.Takeover.inherit(from.Takeover)
 	e.Recipe = cmp.Or(e.Recipe, from.Recipe)
 	e.Language = cmp.Or(e.Language, from.Language)

@@ -38,7 +38,7 @@ type Quorum struct {
 // Case selects the stops and settings to which a declaration applies.
 type Case struct {
 	After  []string          `yaml:"after"`  // exit, kill or machine; empty: all three
-	When   map[string]string `yaml:"when"`   // parameters and options that must have these values
+	When   map[string]string `yaml:"when"`   // parameters and options that must have these values; "a|b" is either
 	Unless map[string]string `yaml:"unless"` // those that must not
 }
 

@@ -66,6 +66,11 @@
       does: may give two clients the same value, with which a failed attempt deletes the holder's keys
       affects: safety
       advice: remove it
+    - names: [WithFailFast]
+      does: lets Lock retry before a failed attempt's release has arrived, which then deletes the holder's keys
+      affects: safety
+      defaults: ["false"]
+      advice: remove it
     - {names: [WithSetNXOnExtend], does: lets Extend set a key that has expired, affects: safety, flag: extend, value: reacquire}
     - &drift {names: [WithDriftFactor, SetDriftFactor], does: changes the margin for clock drift, affects: safety, flag: margin, defaults: ["0.01"]}
     - {names: [WithTimeoutFactor], does: changes how long an attempt waits for a node, affects: safety, flag: max-wait, defaults: ["0.05"]}

@@ -86,7 +86,8 @@ func TestDeclaredCasesExist(t *testing.T) {
 		}
 		for _, c := range cases {
 			for flag, value := range subject.Merged(c.When, c.Unless) {
-				if !slices.Contains(values[flag], value) && e.Takeover.Options[flag] == "" {
+				isUnknown := func(one string) bool { return !slices.Contains(values[flag], one) }
+				if slices.ContainsFunc(strings.Split(value, "|"), isUnknown) && e.Takeover.Options[flag] == "" {
 					t.Errorf("%s has no --%s %s", e.Name, flag, value)
 				}
 			}

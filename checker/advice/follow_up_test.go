@@ -43,3 +43,19 @@ func TestOtherRepairKeepsTheUsersFaults(t *testing.T) {
 		t.Errorf("a failover breaks %+v", other)
 	}
 }
+
+func TestOtherRepairSelectsItsPropertyIfTheLockMayGetStuck(t *testing.T) {
+	for _, c := range []struct {
+		lock, words string
+		selects     bool
+	}{
+		{"hazelcast", "", true},
+		{"hazelcast", "faults=loss", false},
+		{"hazelcast", "pause=6m", false},
+		{"hazelcast", "timed faults=partition=1", true},
+	} {
+		if command := briefAdvice(t, c.lock, c.words).Other.Command; strings.Contains(command, "--property") != c.selects {
+			t.Errorf("%+v: got %q", c, command)
+		}
+	}
+}

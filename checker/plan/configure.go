@@ -82,6 +82,7 @@ func (t *Target) planAsMeant(req request.Request) (*Plan, error) {
 		p, err = configure(req)
 	}
 	p.Used = append(p.Used, used...) // the check would differ without them, so they are not ignored
+	p.Request.Origins = resolve.NoteFixedIntervals(t.lock(), &p.Config)
 	for _, x := range implied {
 		p.noteUse(x)
 	}

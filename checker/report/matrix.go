@@ -76,6 +76,8 @@ type MatrixRow struct {
 	ReadingFlags string
 	// ReadingFlagsFence says that those flags also fence the read.
 	ReadingFlagsFence bool
+	// RefusesWorkload says that the catalogue has a reason why the lock has no such job.
+	RefusesWorkload bool
 
 	// Lease and JobTime are set in a timed table, where the protocols' defaults differ. They are
 	// durations, or "none" for a lock without a lease and "any" for a job without a bound.

@@ -239,5 +239,6 @@ func Of(command Commands) []*Setting {
 // The flags that mean the same for every lock, unless its model declares them itself.
 const (
 	TTLFlag     = "ttl"      // sets the duration with the role lease
+	RenewFlag   = "renew"    // sets the duration with the role renew
 	JobTimeFlag = "job-time" // the time from acquiring the lock to the last write
 )

@@ -28,6 +28,28 @@ func (s Settings) Delay(r *syntax.Rule) Delay {
 	return Delay{Earliest: new(big.Rat)}
 }
 
+// Evaluate returns the value that a text would give the duration of a flag, with the others as they are.
+// It is a plain value or a formula such as "ttl/3". The result is nil if the text is invalid.
+func (s Settings) Evaluate(flag, text string) *big.Rat {
+	var all []DurationInfo
+	var own DurationInfo
+	values := map[string]*big.Rat{}
+	for _, d := range s.Durations {
+		all = append(all, d.DurationInfo)
+		values[d.Ann.Name] = d.Value
+		if d.Flag == flag {
+			own = d.DurationInfo
+		}
+	}
+
+	if formula := own.formula(text, all); formula != nil {
+		value, _ := evalBound(formula, values)
+		return value
+	}
+	value, _, _ := own.parse(text)
+	return value
+}
+
 // parse reads a value of the duration from a command line.
 func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
 	v, problem = d.Dimension.parse("--"+d.Flag, text)

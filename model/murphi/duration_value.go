@@ -31,6 +31,9 @@ func literalValue(text string) (*big.Rat, error) {
 	if len(text) > maxLiteral {
 		return nil, fmt.Errorf("has too many digits")
 	}
+	if len(text) == 1 && isDigit(text[0]) { // most delays have one, as in [0, 2*TRAVEL]
+		return new(big.Rat).SetInt64(int64(text[0] - '0')), nil
+	}
 	sum := new(big.Rat)
 	for rest := text; rest != ""; {
 		n := 0

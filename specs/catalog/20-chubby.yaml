@@ -11,6 +11,8 @@ restricted-by:
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
 caveats:
   - {kind: assumed, faults: [reap], when: {guard: none}, unless: {lock-delay: absent}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
+refuses:
+  outage: it depends on how the client retries a renewal that has failed
 conditions:
   - {faults: [restart, failover], assumes: the service keeps its data}
 verdict: unsafe
@@ -143,6 +145,14 @@ caveats:
 conditions:
   - when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
     assumes: the token is the ModifyIndex of the key while it has your session, not its LockIndex
+  - &own-interval
+    given: {renew: true}
+    not-for: [consul-go]
+    assumes: "your client renews as --renew says; the Go client cannot set that, and renews at half the TTL (consul-go)"
+  - &default-interval
+    given: {lease: true, renew: false}
+    not-for: [consul-go]
+    assumes: "your client renews every 7.5s (--renew); the Go client cannot set that, and renews at half the TTL (consul-go)"
 recipe: consul-go
 verdict: unsafe
 repairs:
@@ -176,6 +186,7 @@ omit: [own-lease, grace]
 not-applicable:
   clock-jump: {reason: the server's expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
 not-modelled: [stale-leader]
+conditions: [*own-interval, *default-interval]
 recipe: consul-go
 verdict: safe
 assumes: {that: every write checks the lock in the same transaction}
@@ -225,6 +236,8 @@ name: consul-go
 base: consul
 title: Consul api.Lock (Go)
 durations: {renew: lease/2}
+fixed:
+  renew: {fact: Consul's Go client always renews at half the TTL}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go

@@ -15,6 +15,11 @@ contrasts:
   - {faults: [loss, partition, restart, failover], only-if: the fault lasts until the session expires}
 conditions:
   - {faults: [restart, failover], assumes: the cluster keeps its data}
+  - given: {renew: true}
+    not-for: [etcd-go, etcdctl]
+    assumes: "your client renews as --renew says; the Go client cannot set that, and renews at a third of the TTL (etcd-go)"
+refuses:
+  outage: it depends on how the client reconnects
 verdict: unsafe
 pretested: true
 recipe: etcd-go
@@ -193,6 +198,9 @@ aliases: [clientv3]
 base: etcd
 title: concurrency.Mutex (Go)
 durations: {renew: ttl/3, poll: 500ms}
+fixed: &go-client
+  renew: {fact: etcd's Go client always renews at a third of the TTL}
+  poll: {fact: etcd's Go client always looks for due keep-alives every 500ms}
 sources:
   ttl: etcd-io/etcd client/v3/concurrency/session.go
   renew: etcd-io/etcd client/v3/lease.go
@@ -221,6 +229,7 @@ base: etcd
 title: etcdctl lock
 params: {token: header}
 durations: {ttl: 10s, renew: ttl/3, poll: 500ms}
+fixed: *go-client
 sources:
   token: etcd-io/etcd etcdctl/ctlv3/command/lock_command.go
   ttl: etcd-io/etcd etcdctl/ctlv3/command/lock_command.go

@@ -18,6 +18,8 @@ faults: "pause,crash"
 token: Give each term a new identity. Wrap the lock's Create and Update, and use the term's first leaseTransitions as the token.
 not-applicable:
   clock-jump: {reason: client-go times the Lease on a monotonic clock, source: *file}
+refuses:
+  renew: its interval is --leader-elect-retry-period, which also paces the waiters and the retries
 verdict: unsafe
 recipe: version-check
 notes:

@@ -8,7 +8,8 @@ backend: DynamoDB
 products: [Amazon DynamoDB lock client]
 versions: dynamodb-lock-client 1.4
 run-against: dynamodb-lock-client 1.4.0 on the emulator moto
-durations: {lease-duration: 20s, heartbeat-period: 5s}
+# The client has no margin, so a check without latency would call a late heartbeat harmless.
+durations: {lease-duration: 20s, heartbeat-period: 5s, travel: 10ms}
 sources:
   lease-duration: &file awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/AmazonDynamoDBLockClientOptions.java
   heartbeat-period: *file
@@ -55,7 +56,7 @@ title: Each write checks the lock item
 family: single service
 backend: DynamoDB
 params: {guard: in-store}
-durations: {lease-duration: 20s, heartbeat-period: 5s}
+durations: {lease-duration: 20s, heartbeat-period: 5s, travel: 10ms}
 sources:
   lease-duration: &file awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/AmazonDynamoDBLockClientOptions.java
   heartbeat-period: *file

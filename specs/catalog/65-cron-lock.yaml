@@ -8,6 +8,14 @@ backend: SQL databases
 products: [ShedLock lockAtLeastFor]
 conditions:
   - {when: {key: job}, assumes: "the database's clock times the lock, and the job ends before lockAtMostFor"}
+refuses:
+  workload: &no-data "it only decides whether a job runs twice; for the job's data and its lease, check shedlock-jdbc"
+  reads: *no-data
+  guard: *no-data
+  write-timeout: *no-data
+  renew: *no-data
+  pause: *no-data
+  outage: *no-data
 verdict: unsafe
 notes:
   - lockAtLeastFor is a matter of durations, so it takes effect only with --timing bounded.

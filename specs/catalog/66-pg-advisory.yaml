@@ -16,6 +16,9 @@ not-applicable:
 conditions:
   - {when: {pooler: session}, assumes: the pooler resets a session when its client disconnects}
   - {faults: [failover], assumes: a failover stops the old primary}
+refuses:
+  renew: a session lock has no lease to renew
+  outage: "the lock ends with its session, so any restart frees it (--faults restart), and a partition may (--faults partition)"
 verdict: unsafe
 recipe: pg-advisory
 language: java
@@ -152,6 +155,8 @@ sources:
   wait-timeout: mysql/mysql-server include/mysql_com.h
 omit: [idle-in-transaction, transaction-timeout]
 cannot-change: [scope]
+refuses:
+  renew: "a session lock has no lease, and pings that restart wait_timeout are not modelled"
 token: *counter-row
 repairs:
   - {params: {guard: same-session}, title: "read and write through the connection that called GET_LOCK, with reconnecting off. Start a new transaction once you have the lock, and commit before you unlock"}

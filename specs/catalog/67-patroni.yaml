@@ -16,6 +16,12 @@ sources:
   safety-margin: patroni/patroni docs/watchdog.rst
 conditions:
   - {assumes: "the DCS is etcd and keeps its data, and failsafe_mode is off"}
+refuses:
+  workload: &no-data "it chooses the primary server, and guards no job's data"
+  reads: *no-data
+  guard: *no-data
+  write-timeout: *no-data
+  renew: "its interval is --loop_wait, which also paces the replicas"
 verdict: unsafe
 remark: A watchdog does not cover a pause between acquiring the key and promoting, or a frozen machine; see --faults pause,freeze.
 remark-suggests: [pause, freeze]

@@ -13,6 +13,12 @@ sources:
   heartbeat: gottscj/Hangfire.Mongo src/Hangfire.Mongo/DistributedLock/MongoDistributedLock.cs
 conditions:
   - {faults: [loss], assumes: retryable writes are on}
+  - when: {guard: reject-lower}
+    assumes: "your own code inserts the lock document and increments a counter in one transaction, and never deletes the counter"
+  - given: {heartbeat: true}
+    assumes: "your client sends heartbeats at that interval; Hangfire.Mongo cannot set it, and uses a fifth of the lifetime"
+refuses:
+  outage: it depends on how the driver and the heartbeat retry
 verdict: unsafe
 recipe: version-check
 language: java
@@ -20,6 +26,7 @@ assumes: {that: the lock's name has a unique index, unless: {index: none}}
 repairs:
   - {params: {index: unique}, title: create a unique index on the lock's name}
   - {params: {guard: in-store, release: by-owner}, title: "use a new owner per grant, and delete by owner; in each write's transaction (needs a replica set), increment a field of that owner's document; abort if none matches"}
+  - {params: {guard: reject-lower, release: by-owner}, title: "write your own lock: increment a counter that storage checks in the transaction that inserts the lock document (needs a replica set), and delete by owner"}
   - {params: {write-concern: majority}, title: use the write concern majority for the lock and for each transaction}
 caveats:
   - kind: assumed

@@ -12,6 +12,8 @@ not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: *file, unless: {takeover: expired}}
 conditions:
   - {when: {guard: reject-lower}, assumes: "a release marks the object as free and keeps its counter, instead of deleting it"}
+refuses:
+  outage: "a lock without expiry outlasts any outage, and a lease depends on how your own code retries a renewal"
 verdict: unsafe
 assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
 caveats:

@@ -21,6 +21,8 @@ conditions:
     properties: [recoverable]
     assumes: you call unlock() again if it times out
     text: Otherwise the client's heartbeats keep the lock.
+refuses:
+  outage: it depends on how the client reconnects
 verdict: unsafe
 recipe: version-check
 language: java

@@ -9,6 +9,8 @@ durations: {stale: 10s}
 conditions:
   - {assumes: file operations are atomic and visible to all clients at once}
   - {when: {guard: reject-lower}, assumes: "the lock and its number are issued in one step, which a file system cannot do"}
+refuses:
+  outage: it depends on whether the file system blocks or fails a refresh
 verdict: unsafe
 repairs:
   - {params: {fence: breaker}, title: stop the old holder and discard its writes in flight before breaking its lock}
@@ -57,7 +59,7 @@ limits:
   - {flag: stale, min: 2s}
   - {flag: update, min: 1s, max: STALE/2}
 caveats:
-  - {kind: assumed, unless: {fence: never, break: two-step, release: blind, guard: none}, text: "proper-lockfile has no such setting, so SAFE assumes that you change its code."}
+  - {kind: assumed, unless: {fence: never, break: two-step, release: blind, guard: none|compare-version}, text: "proper-lockfile has no such setting, so SAFE assumes that you change its code."}
 takeover:
   # To probe the file system's precision, it dates a new lock up to 1.005s ahead.
   waits:

@@ -10,6 +10,13 @@ not-applicable:
 conditions:
   - {assumes: versions never repeat}
   - {when: {retry: checks-id}, faults: [loss], assumes: "each update's ID is stored under a unique key, atomically with its write"}
+refuses:
+  workload: &own-job "its job always reads first, and --write says whether the write compares the version"
+  reads: *own-job
+  guard: *own-job
+  write-timeout: "a write that times out is its fault loss, after which --retry says what the client does"
+  renew: &one-update "its optional lease covers one update, and renewing it is not modelled"
+  outage: *one-update
 verdict: safe
 assumes: {that: an update changes one record and has no side effects}
 repairs:

@@ -10,6 +10,13 @@ language: java
 durations: {ttl: 30s}
 not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: specs/rwlock.murphi}
+refuses:
+  workload: &own-job "readers and writers are its two jobs, and a writer that reads first is not modelled"
+  reads: *own-job
+  write-timeout: its model has no write that outlives its sender
+  renew: &not-renewed its model has only leases that are never renewed
+  outage: *not-renewed
+  guard compare-version: *own-job
 verdict: unsafe
 notes:
   - Unlike the exclusive locks, this checks mutual-exclusion by default. To compare it with them, pass --property mutual-exclusion.

@@ -10,6 +10,13 @@ language: java
 durations: {ttl: 30s}
 not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: specs/semaphore.murphi}
+refuses:
+  workload: &no-data "it admits several holders, so it guards no job's data"
+  reads: *no-data
+  guard: *no-data
+  write-timeout: *no-data
+  renew: &not-renewed its model has only leases that are never renewed
+  outage: *not-renewed
 verdict: unsafe
 notes:
   - Unlike the exclusive locks, this checks mutual-exclusion by default. To compare it with them, pass --property mutual-exclusion.

@@ -18,6 +18,15 @@ dynamodb-lock:
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 13, states: 2076, transitions: 7513, depth: 38}
   - {faults: loss, properties: [mutual-exclusion], verdict: safe, states: 710, transitions: 2616, depth: 47}
   - {faults: freeze, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion], length: 8, states: 2076, transitions: 7513, depth: 38}
+  - {faults: none, params: {workload: rmw}, verdict: safe, states: 58, transitions: 159, depth: 15, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 15, states: 12009, transitions: 45238, depth: 43}
+  - {faults: pause=1, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 15, states: 6317, transitions: 23758, depth: 43}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 4768, transitions: 16611, depth: 30}
+  - {faults: pause=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 6944, transitions: 25970, depth: 43}
+  - {faults: pause=1, params: {guard: reject-lower}, verdict: safe, states: 1602, transitions: 5513, depth: 24}
+  - {faults: delay=1, params: {write-timeout: 1s}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 409, transitions: 1297, depth: 22}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 383, transitions: 1231, depth: 21}
+  - {faults: delay=1, params: {guard: compare-version, workload: rmw, write-timeout: 1s}, verdict: safe, states: 505, transitions: 1726, depth: 24}
 
 dynamodb-lock-in-store:
   - {verdict: safe, states: 19648, transitions: 130820, depth: 38, seconds: 0.1}
@@ -28,3 +37,5 @@ dynamodb-lock-in-store:
   - {faults: crash, verdict: safe, states: 72, transitions: 203, depth: 13, unreached: [a late write is attempted]}
   - {faults: loss, verdict: safe, states: 428, transitions: 1573, depth: 32}
   - {faults: freeze, verdict: safe, states: 1406, transitions: 5047, depth: 24}
+  - {faults: pause=1, params: {workload: rmw}, verdict: safe, states: 3315, transitions: 12415, depth: 27}
+  - {faults: delay=1, params: {workload: rmw, write-timeout: 1s}, verdict: safe, states: 487, transitions: 1675, depth: 24}

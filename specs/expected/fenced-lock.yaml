@@ -11,6 +11,14 @@ fenced-lock:
   - {faults: loss, params: {retry: new-id}, verdict: unsafe, violated: [no-stale-write, recoverable], length: 9, states: 1327, transitions: 4678, depth: 28}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write], length: 9, states: 574, transitions: 1963, depth: 26}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, recoverable], length: 9, states: 2978, transitions: 11450, depth: 28}
+  - {faults: none, params: {workload: rmw}, verdict: safe, states: 44, transitions: 124, depth: 12, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 13, states: 9062, transitions: 30001, depth: 37}
+  - {faults: pause=1, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 13, states: 4790, transitions: 15873, depth: 37}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 3760, transitions: 11911, depth: 25}
+  - {faults: pause=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 5222, transitions: 17193, depth: 37}
+  - {faults: partition=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: unsafe, violated: [recoverable], length: 5, states: 1645, transitions: 5535, depth: 23}
+  - {faults: failover=1, params: {failed-unlock: retries, guard: compare-version, workload: rmw}, verdict: safe, states: 955, transitions: 3474, depth: 20}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 585, transitions: 1975, depth: 17}
 
 fenced-lock-checked:
   - {verdict: safe, states: 22429, transitions: 156765, depth: 27, seconds: 0.1}

@@ -23,6 +23,15 @@ k8s-lease:
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 6965, transitions: 37102, depth: 51}
   - {faults: none, params: {identity: shared}, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion], length: 7, states: 4421, transitions: 20893, depth: 51}
   - {faults: none, params: {identity: reused}, properties: [mutual-exclusion], verdict: safe, states: 643, transitions: 2327, depth: 47}
+  - {faults: none, params: {workload: rmw}, verdict: safe, states: 89, transitions: 238, depth: 18, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 15, states: 103015, transitions: 465406, depth: 53}
+  - {faults: pause=1, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 15, states: 69690, transitions: 339294, depth: 72}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 31814, transitions: 143808, depth: 60}
+  - {faults: pause=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 75530, transitions: 363352, depth: 81}
+  - {faults: reap=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 13, states: 5129, transitions: 20743, depth: 39}
+  - {faults: reap=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 1997, transitions: 8590, depth: 27}
+  - {faults: delay=1, params: {release: after-stop, release-check: current-holder, write-timeout: 1s}, verdict: unsafe, violated: [no-stale-write], length: 12, states: 2335, transitions: 8405, depth: 25}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 1461, transitions: 6189, depth: 25}
 
 k8s-lease-fencing:
   - {verdict: safe, states: 18529, transitions: 142738, depth: 43, seconds: 0.1}
@@ -34,9 +43,9 @@ k8s-lease-fencing:
   - {faults: clock-jump, verdict: safe, states: 73, transitions: 186, depth: 17, unreached: [a late write is attempted]}
   - {faults: loss, verdict: safe, states: 797, transitions: 3282, depth: 39}
   - {faults: freeze, verdict: safe, states: 5214, transitions: 22810, depth: 47}
-  - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 350507, transitions: 1972982, depth: 93}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 104981, transitions: 520088, depth: 43}
   - {faults: none, params: {update: unconditional}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 56281, transitions: 268438, depth: 92}
-  - {faults: none, params: {identity: shared}, verdict: unsafe, violated: [no-stale-write], length: 11, states: 215151, transitions: 1087608, depth: 93}
+  - {faults: none, params: {identity: shared}, verdict: unsafe, violated: [no-stale-write], length: 11, states: 105927, transitions: 489986, depth: 50}
   - {faults: crash, params: {identity: reused}, verdict: unsafe, violated: [no-stale-write], length: 12, states: 13439, transitions: 61228, depth: 60}
 
 k8s-lease-early-release:

@@ -13,6 +13,13 @@ lock-file:
   - {faults: none, params: {refresh: "off"}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 172, transitions: 455, depth: 23}
   - {params: {fence: watchdog}, verdict: safe, states: 137, transitions: 610, depth: 16, unreached: [a late write is attempted]}
   - {faults: clock-jump, params: {fence: watchdog}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 180, transitions: 638, depth: 23}
+  - {faults: none, params: {workload: rmw}, verdict: safe, states: 11, transitions: 26, depth: 8, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 13, states: 2835, transitions: 9691, depth: 34}
+  - {faults: pause=1, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 13, states: 1507, transitions: 5153, depth: 34}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 1229, transitions: 4028, depth: 21}
+  - {faults: pause=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 1615, transitions: 5489, depth: 34}
+  - {faults: pause=1, params: {guard: reject-lower}, verdict: safe, states: 451, transitions: 1452, depth: 17}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 173, transitions: 538, depth: 14}
 
 lock-file-fenced:
   - {verdict: safe, states: 508, transitions: 2528, depth: 20, seconds: 0.1, unreached: [a late write is attempted]}
@@ -23,3 +30,5 @@ lock-file-fenced:
   - {faults: crash, verdict: safe, states: 114, transitions: 400, depth: 17, unreached: [a late write is attempted]}
   - {faults: clock-jump, verdict: safe, states: 100, transitions: 306, depth: 13, unreached: [a late write is attempted]}
   - {properties: [mutual-exclusion], verdict: safe, states: 508, transitions: 2528, depth: 20, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {workload: rmw}, verdict: safe, states: 661, transitions: 2156, depth: 19, unreached: [a late write is attempted]}
+  - {faults: delay=1, params: {write-timeout: 1s}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 149, transitions: 408, depth: 15}

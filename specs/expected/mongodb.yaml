@@ -12,6 +12,18 @@ mongodb:
   - {faults: failover, params: {write-concern: primary}, verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 11, states: 3264, transitions: 12384, depth: 35}
   - {params: {guard: in-store, release: by-owner}, verdict: safe, states: 4722, transitions: 25691, depth: 37}
   - {faults: failover, params: {guard: in-store, release: by-owner, write-concern: primary}, verdict: unsafe, violated: [no-lost-write], length: 6, states: 2183, transitions: 7891, depth: 24}
+  - {faults: none, params: {release: by-owner, workload: rmw}, verdict: safe, states: 36, transitions: 82, depth: 15, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {release: by-owner, workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 15, states: 6063, transitions: 17628, depth: 43}
+  - {faults: pause=1, params: {guard: reject-lower, release: by-owner, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 15, states: 3231, transitions: 9400, depth: 43}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, release: by-owner, workload: rmw}, verdict: safe, states: 3474, transitions: 9485, depth: 32}
+  - {faults: pause=1, params: {guard: compare-version, release: by-owner, workload: rmw}, verdict: safe, states: 3569, transitions: 10318, depth: 43}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: unsafe, violated: [no-wrong-release], length: 10, states: 8860, transitions: 24459, depth: 39}
+  - {faults: pause=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 9242, transitions: 27141, depth: 43}
+  - {faults: pause=1, params: {guard: in-store, release: by-owner, workload: rmw}, verdict: safe, states: 1938, transitions: 5538, depth: 28}
+  - {faults: reap=1, params: {guard: reject-lower, release: by-owner}, verdict: safe, states: 201, transitions: 510, depth: 20}
+  - {faults: failover=1, params: {guard: reject-lower, release: by-owner}, verdict: safe, states: 397, transitions: 1126, depth: 22}
+  - {faults: failover=1, params: {guard: reject-lower, release: by-owner, write-concern: primary}, verdict: unsafe, violated: [no-stale-write], length: 11, states: 671, transitions: 1801, depth: 29}
+  - {faults: delay=1, params: {guard: reject-lower, release: by-owner, write-timeout: 1s}, verdict: safe, states: 525, transitions: 1500, depth: 23}
 
 mongodb-no-index:
   - {verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 10, states: 301, transitions: 757, depth: 25, seconds: 0.1}

@@ -22,6 +22,17 @@ object-store:
   - {faults: none, params: {conditional: ignored, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 8, states: 2155, transitions: 5054, depth: 33}
   - {faults: reap, params: {guard: reject-lower}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 4677, transitions: 12826, depth: 43}
   - {params: {guard: reject-lower, takeover: expired}, verdict: safe, states: 7033, transitions: 47433, depth: 28}
+  - {faults: none, params: {takeover: expired, workload: rmw}, verdict: safe, states: 16, transitions: 33, depth: 11, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {takeover: expired, workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 13, states: 4670, transitions: 13954, depth: 38}
+  - {faults: pause=1, params: {guard: reject-lower, takeover: expired, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 13, states: 2460, transitions: 7348, depth: 38}
+  - {faults: pause=1, params: {guard: reject-lower, reads: fenced, takeover: expired, workload: rmw}, verdict: safe, states: 2528, transitions: 7089, depth: 27}
+  - {faults: pause=1, params: {guard: compare-version, takeover: expired, workload: rmw}, verdict: safe, states: 2766, transitions: 8210, depth: 38}
+  - {faults: crash, params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: unsafe, violated: [recoverable], length: 2, states: 37, transitions: 64, depth: 16}
+  - {faults: delay=1, params: {write-timeout: 1s}, verdict: unsafe, violated: [no-stale-write], length: 13, states: 110, transitions: 217, depth: 19}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 102, transitions: 206, depth: 18}
+  - {faults: delay=1, params: {guard: reject-lower, workload: rmw, write-timeout: 1s}, verdict: unsafe, violated: [no-lost-update], length: 15, states: 129, transitions: 266, depth: 21}
+  - {faults: delay=1, params: {guard: reject-lower, reads: fenced, workload: rmw, write-timeout: 1s}, verdict: safe, states: 208, transitions: 442, depth: 25}
+  - {faults: delay=1, params: {guard: compare-version, workload: rmw, write-timeout: 1s}, verdict: safe, states: 122, transitions: 255, depth: 20}
 
 object-store-lease:
   - {verdict: safe, states: 7595, transitions: 50916, depth: 28, seconds: 0.1}
@@ -33,3 +44,4 @@ object-store-lease:
   - {faults: loss, verdict: safe, states: 507, transitions: 2074, depth: 20}
   - {faults: reap, verdict: safe, states: 278, transitions: 803, depth: 18}
   - {faults: clock-jump, verdict: safe, states: 278, transitions: 803, depth: 18}
+  - {faults: pause=1, params: {workload: rmw}, verdict: safe, states: 1462, transitions: 4266, depth: 25}

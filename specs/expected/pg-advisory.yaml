@@ -29,6 +29,10 @@ pg-advisory:
   - {faults: "reap,restart", params: {guard: reject-lower, scope: transaction}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 5839, transitions: 18387, depth: 39}
   - {faults: none, params: {commit: after-unlock, workload: rmw}, properties: [no-lost-update], verdict: unsafe, violated: [no-lost-update], length: 14, states: 106, transitions: 225, depth: 25}
   - {faults: none, params: {commit: before-unlock, workload: rmw}, verdict: safe, states: 36, transitions: 72, depth: 13, unreached: [a late write is attempted]}
+  - {faults: restart=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 350, transitions: 883, depth: 22}
+  - {faults: none, params: {commit: after-unlock, guard: compare-version, workload: rmw}, verdict: safe, states: 54, transitions: 113, depth: 18, unreached: [a late write is attempted]}
+  - {faults: delay=1, params: {write-timeout: 1s}, verdict: unsafe, violated: [no-stale-write], length: 13, states: 201, transitions: 460, depth: 21}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 183, transitions: 426, depth: 19}
 
 pg-advisory-same-session:
   - {verdict: safe, states: 15503, transitions: 102401, depth: 28, seconds: 0.1}
@@ -44,6 +48,7 @@ pg-advisory-same-session:
   - {faults: "pause,restart", params: {idle-transaction: ends, scope: transaction, workload: rmw}, verdict: safe, states: 1430, transitions: 4666, depth: 22}
   - {faults: none, params: {commit: after-unlock, workload: rmw}, properties: [no-lost-update], verdict: unsafe, violated: [no-lost-update], length: 14, states: 106, transitions: 225, depth: 25}
   - {faults: failover, params: {commit: after-unlock, workload: rmw}, properties: [no-lost-write], verdict: unsafe, violated: [no-lost-write], length: 9, states: 844, transitions: 2387, depth: 31}
+  - {faults: delay=1, params: {write-timeout: 1s}, verdict: safe, states: 183, transitions: 426, depth: 19}
 
 pg-advisory-pooled:
   - {verdict: unsafe, violated: [no-stale-write, recoverable], length: 8, states: 671, transitions: 1717, depth: 26, seconds: 0.1}

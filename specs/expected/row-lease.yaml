@@ -26,6 +26,24 @@ row-lease:
   - {faults: clock-jump, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 11, states: 1167, transitions: 3521, depth: 32}
   - {faults: clock-jump, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 11, states: 609, transitions: 1839, depth: 32}
   - {faults: "pause,delay", params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 5046, transitions: 16678, depth: 27}
+  - {faults: pause=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 2766, transitions: 7414, depth: 38}
+  - {faults: failover=1, params: {guard: compare-version, workload: rmw}, verdict: safe, states: 247, transitions: 584, depth: 21}
+  - {faults: delay, params: {expiry: never}, verdict: safe, states: 21, transitions: 34, depth: 10, unreached: [a late write is attempted]}
+  - {faults: delay=1, params: {expiry: never, write-timeout: 1s}, verdict: unsafe, violated: [no-stale-write], length: 13, states: 110, transitions: 217, depth: 19}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 392, transitions: 956, depth: 19}
+  - {faults: renewal-stops, verdict: safe, states: 14, transitions: 20, depth: 10, unreached: [a late write is attempted]}
+  - {faults: none, params: {renewal: checked}, verdict: safe, states: 14, transitions: 25, depth: 10, unreached: [a late write is attempted]}
+  - {faults: none, params: {hold: overruns, renewal: checked}, verdict: safe, states: 14, transitions: 25, depth: 10, unreached: [a late write is attempted]}
+  - {faults: crash, params: {renewal: checked}, verdict: safe, states: 19, transitions: 40, depth: 10, unreached: [a late write is attempted]}
+  - {faults: pause=1, params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 11, states: 1505, transitions: 4054, depth: 33}
+  - {faults: delay=1, params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 295, transitions: 825, depth: 19}
+  - {faults: partition=1, params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 293, transitions: 819, depth: 19}
+  - {faults: loss=1, params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 150, transitions: 376, depth: 18}
+  - {faults: renewal-stops=1, params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 147, transitions: 363, depth: 18}
+  - {faults: clock-jump=1, params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 159, transitions: 402, depth: 17}
+  - {faults: failover=1, params: {renewal: checked, replication: synchronous}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 251, transitions: 720, depth: 19}
+  - {faults: pause=1, params: {guard: reject-lower, renewal: checked, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 13, states: 2460, transitions: 7194, depth: 38}
+  - {faults: "pause=1,renewal-stops=1", params: {guard: reject-lower, reads: fenced, renewal: checked, workload: rmw}, verdict: safe, states: 10166, transitions: 29115, depth: 28}
 
 row-lease-in-store:
   - {verdict: safe, states: 22499, transitions: 151164, depth: 35, seconds: 0.1}
@@ -40,6 +58,9 @@ row-lease-in-store:
   - {faults: reap, verdict: safe, states: 138, transitions: 334, depth: 18, unreached: [a late write is attempted]}
   - {faults: failover, params: {replication: synchronous}, verdict: safe, states: 23, transitions: 53, depth: 13, unreached: [a late write is attempted]}
   - {faults: "pause,delay", params: {workload: rmw}, verdict: safe, states: 2392, transitions: 7735, depth: 27, unreached: [a late write is attempted]}
+  - {faults: renewal-stops, verdict: safe, states: 16, transitions: 24, depth: 11, unreached: [a late write is attempted]}
+  - {faults: "pause=1,renewal-stops=1", params: {renewal: checked}, verdict: safe, states: 3709, transitions: 9940, depth: 24, unreached: [a late write is attempted]}
+  - {faults: delay=1, params: {workload: rmw, write-timeout: 1s}, verdict: safe, states: 599, transitions: 1629, depth: 24}
 
 row-lease-plain-check:
   - {verdict: unsafe, violated: [no-stale-write], length: 13, states: 44851, transitions: 284690, depth: 51, seconds: 0.1}
@@ -52,3 +73,4 @@ row-lease-plain-check:
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write], length: 11, states: 477, transitions: 1320, depth: 32}
   - {faults: failover, verdict: unsafe, violated: [no-lost-write], length: 6, states: 379, transitions: 973, depth: 20}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 477, transitions: 1320, depth: 32}
+  - {faults: renewal-stops, verdict: safe, states: 16, transitions: 24, depth: 11, unreached: [a late write is attempted]}

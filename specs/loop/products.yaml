@@ -1,5 +1,6 @@
 # Which loop models describe which entries; see group in checker/verdict/availability.
-# Durations are expressions over those of the entry's spec, and over the group's options.
+# Durations are expressions over those of the entry's spec, and over the group's options. One whose
+# name ends in -min sees the real value of a fixed interval, even if the request has a longer one.
 
 - entries: [k8s-lease, k8s-lease-fencing, k8s-lease-early-release]
   source: kubernetes/client-go tools/leaderelection/leaderelection.go, kubernetes/apimachinery pkg/util/net/http.go
@@ -82,7 +83,7 @@
   outage:
     model: reconnect
     assumes: the holder keeps working while it is disconnected (SUSPENDED)
-    durations: {lease: &granted "min(SESSION_TIMEOUT, MAX_SESSION_TIMEOUT)", renew: RENEW, wait1: RECONNECT, notice: NOTICE}
+    durations: {lease: &granted "min(SESSION_TIMEOUT, MAX_SESSION_TIMEOUT)", renew-min: RENEW, renew: RENEW, wait1: RECONNECT, notice-min: NOTICE, notice: NOTICE}
     params: {jitter: 53%, times-out: "true"}
     cases:
       - &steps-down
@@ -107,7 +108,7 @@
     model: reconnect
     # It pings only after a time without requests, and notices a dead connection only by a ping.
     assumes: the KazooClient is otherwise idle, connection_retry has its defaults, and the holder keeps working while it is disconnected (SUSPENDED)
-    durations: {lease: *granted, renew: RENEW, wait1-min: 60ms, wait1: 140ms, notice-min: NOTICE - 400ms, notice: NOTICE}
+    durations: {lease: *granted, renew-min: RENEW, renew: RENEW, wait1-min: 60ms, wait1: 140ms, notice-min: NOTICE - 400ms, notice: NOTICE}
     params: {compound: "true", times-out: "true"}
     cases:
       - <<: *steps-down
@@ -121,7 +122,7 @@
   outage:
     model: retry
     assumes: the holder uses api.Lock, whose HTTP client has no timeout
-    durations: {lease: LEASE, renew: RENEW, rest: 1s, patience: &patience MONITORRETRIES*MONITORRETRYTIME}
+    durations: {lease: LEASE, renew-min: RENEW, renew: RENEW, rest: 1s, patience: &patience MONITORRETRIES*MONITORRETRYTIME}
     params: {monitor: "true"}
     cases:
       - &health-check {when: {health-check: serf}, durations: {detection: DETECTION}, params: {health-check: "true"}}

@@ -163,6 +163,8 @@ func (r *row) describeJob(plan *plan.Plan) {
 	r.Workload = workload(plan)
 	r.Writes = cmp.Or(plan.Settings.Params["writes"], "1")
 
+	r.RefusesWorkload = plan.Entry.Refuses["workload"] != ""
+
 	offered, _ := r.column.param("workload")
 	if r.Workload != "write" || !slices.Contains(offered.Values, "rmw") {
 		return

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
@@ -91,6 +92,10 @@ func (t *Table) applyParam(s setting) error {
 // setParam gives the column a parameter, a duration or one of its product's options. See
 // [Table.apply] for the meaning of an error.
 func (c *column) setParam(flag, value string) (isDuration bool, err error) {
+	if err := subject.Refuses(c.Facts(), flag, value); err != nil && !c.takesAsRequirement(flag) {
+		return false, refusedSetting{err}
+	}
+
 	durationFlag, isOption := c.Option(flag)
 	if isOption {
 		resolved, err := verdict.Resolve(c.Target, request.Request{Params: map[string]string{flag: value}})
@@ -290,6 +295,9 @@ func texts[T fmt.Stringer](list []T) (all []string) {
 // To skip it would check that protocol's default instead.
 type invalidValue struct{ error }
 
+// refusedSetting is the catalogue's reason why a lock skips a setting that others take.
+type refusedSetting struct{ error }
+
 // apply offers a setting to each column by calling set, and adds a note on where it applies. An
 // error from set means that the column skips the setting. The table fails only if the error is an
 // [invalidValue], or if every column skips the setting.
@@ -305,6 +313,9 @@ func (t *Table) apply(s setting, set func(*column) error) error {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
 
+		if t.Selected && errors.As(err, new(refusedSetting)) {
+			t.Notes = append(t.Notes, err.Error()+".")
+		}
 		target.skipped = append(target.skipped, s)
 		firstReason = cmp.Or(firstReason, err)
 		name := target.Name

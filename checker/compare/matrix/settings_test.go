@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -169,6 +170,20 @@ func TestOnlyNoDataLossMakesOtherValuesInTheFilesKeepData(t *testing.T) {
 	for _, req.Expect = range []string{"safe", report.NoDataLoss} {
 		if got := layOut(t, req).Suite.Checks[0].Request.MustKeepData; got != (req.Expect == report.NoDataLoss) {
 			t.Errorf("--expect %s: got %t", req.Expect, got)
+		}
+	}
+}
+
+func TestALockThatRefusesASettingSkipsItWithItsReason(t *testing.T) {
+	req := Request{Protocols: []string{"liquibase", "row-lease", "dynamodb"}}
+	req.Params, req.Faults = map[string]string{"renew": "5s"}, "none"
+	table := layOut(t, req)
+	if !hasNote(table, "liquibase does not take --renew: its lock has no lease to renew.") {
+		t.Errorf("got the notes %q", table.Notes)
+	}
+	for i, want := range []map[string]string{{}, {"renew": "5s"}, {"heartbeat-period": "5s"}} {
+		if got := table.columns[i].params; !maps.Equal(got, want) {
+			t.Errorf("%s has %v", table.columns[i].Name, got)
 		}
 	}
 }

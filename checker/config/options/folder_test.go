@@ -185,7 +185,7 @@ func TestValuesOfOtherFiles(t *testing.T) {
 		beside("version: 1\nchecks: [a]\ne: {leaseDuration: 9s}", overlay),
 		beside("version: 1\nprotocol: a\ne: {leaseDuration: 9s}", overlay),
 		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000", "b.yml": "stalledInterval: 1"}, "a.yml", overlay},
-		{"shedlock-redis", map[string]string{"a.yml": "lockAtMostFor: 9s", "b.yml": "lockAtLeastFor: 1s"}, "a.yml", "--ttl 9s"},
+		{"terraform", map[string]string{"a.yml": "lock-timeout: 9s", "b.yml": "lock-timeout: 1s"}, "a.yml", " | has no effect | alternatives: none."},
 		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: b.yml", "b.yml": "stalledInterval: 1"}, "a.yml", loaded + " | alternatives: unknown."},
 		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: d/b.yml", "d/b.yml": "lockDuration: 1"}, "a.yml", loaded + " | alternatives: --ttl 1ms."},
 		{"bullmq", map[string]string{"a.yml": "lockDuration: 9000\nspring.config.import: a.yml"}, "a.yml", "--ttl 9s | !caveat"},

@@ -33,16 +33,21 @@ type Vocabulary struct {
 	own               []specs.Option    // see paramsAndRates
 	roles             map[string]string // of the durations, by flag
 	defaults          map[string]string // of the flags
-	shared            map[string]string // what --ttl and --job-time set, unless they are the model's own
+	shared            map[string]string // what --ttl, --renew and --job-time set, unless they are the model's own
 	watchdog          *specs.Watchdog
 	usersModel        bool
+	setsRenewal       bool   // the user can choose the interval between renewals
 	product           string // the name of the catalogue entry, which chooses the lock calls
 }
+
+// sharedRoles holds the flags that set the duration with a role, whatever the model calls it.
+var sharedRoles = map[string]string{request.TTLFlag: "lease", request.RenewFlag: "renew"}
 
 // Of returns the vocabulary of a model and its catalogue entry, which may be empty.
 func Of(m *syntax.Model, e specs.Entry) Vocabulary {
 	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: durationRoles(m), defaults: map[string]string{}, usersModel: e.Name == "", product: e.Name}
 	v.watchdog = e.Watchdog()
+	v.setsRenewal = e.TakesRenewalInterval()
 	if v.usersModel {
 		v.own = paramsAndRates(m)
 	}
@@ -57,8 +62,10 @@ func Of(m *syntax.Model, e specs.Entry) Vocabulary {
 		}
 	}
 	v.shared = map[string]string{}
-	if _, own := v.Find(request.TTLFlag); !own && slices.Contains(v.Durations, roles.Flag(m, "lease")) {
-		v.shared[request.TTLFlag] = roles.Flag(m, "lease")
+	for flag, role := range sharedRoles {
+		if _, own := v.Find(flag); !own && slices.Contains(v.Durations, roles.Flag(m, role)) {
+			v.shared[flag] = roles.Flag(m, role)
+		}
 	}
 	// A library lock without a work time renews. A user's model may just not say which duration it is.
 	if slices.Contains(v.Durations, roles.Flag(m, "work")) || !v.usersModel && v.Durations != nil {
@@ -145,7 +152,7 @@ func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
 		origin := "--" + name + " " + phrase.Quote(value)
 		if own := v.overriding(name, params); own != "" {
 			if _, err := Duration(value, ""); err == nil {
-				s.addEcho(origin + " is not used, because --" + own + " sets the lease")
+				s.addEcho(origin + " is not used, because --" + own + " sets the " + map[string]string{request.TTLFlag: "lease", request.RenewFlag: "interval"}[name])
 				continue
 			}
 		}
@@ -170,9 +177,9 @@ func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
 	return s, nil
 }
 
-// overriding returns the lock's own name for its lease, if params have that beside --ttl.
+// overriding returns the lock's own name for what --ttl or --renew sets, if params have both.
 func (v Vocabulary) overriding(name string, params map[string]string) string {
-	if name != request.TTLFlag || v.shared[name] == "" || slices.Contains(v.Params, name) {
+	if sharedRoles[name] == "" || v.shared[name] == "" || slices.Contains(v.Params, name) {
 		return ""
 	}
 	for _, other := range slices.Sorted(maps.Keys(params)) {

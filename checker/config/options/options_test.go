@@ -12,7 +12,7 @@ func TestOptionCaveats(t *testing.T) {
 		{"patroni", "failsafe_mode", "True", "untested: The model does not cover failsafe_mode"},
 		{"patroni", "failsafe_mode", "false", ""},
 		{"patroni", "loop_wait", "5", ""},
-		{"shedlock-redis", "lockAtLeastFor", "5s", "ignored: lockAtLeastFor has no effect"},
+		{"terraform", "lock-timeout", "5s", "ignored: lock-timeout has no effect"},
 	} {
 		entry, _ := specs.Find(c.product)
 		s, err := Vocabulary{Options: entry.Options()}.Translate(map[string]string{c.option: c.value})

@@ -29,7 +29,7 @@ var (
 
 // warnOfRenewalIntervals names the keys that may hold the value of --renew, and were not read as it.
 func (v *view) warnOfRenewalIntervals() {
-	if !slices.Contains(v.Durations, renewFlag) || v.isGiven(specs.Option{Flag: renewFlag}) {
+	if !v.setsRenewal || !slices.Contains(v.Durations, renewFlag) || v.isGiven(specs.Option{Flag: renewFlag}) {
 		return
 	}
 	main, _ := v.mainOption()

@@ -181,7 +181,7 @@ func TestWhatASelectionLeavesOut(t *testing.T) {
 		one(k8s, "a.yml", "leaseDuration: 60s"+dev+"leaderElect: true", lease),
 		one(k8s, "a.yml", "leaseDuration: 60s"+dev+"leaderElect: false", "a.yml:4: | every profile"),
 		one(k8s, "a.yml", "leaseDuration: 60s"+dev+"leaseDuratoin: 9s\nretryPeriood: 9s", "a.yml:5: retryPeriood resembles"),
-		one("shedlock-redis", "a.yml", "lockAtMostFor: 9s"+dev+"lockAtLeastFor: 1s", "--ttl 9s"),
+		one("terraform", "a.yml", "lock-timeout: 9s"+dev+"lock-timeout: 1s", " | has no effect"),
 		one("bullmq", "a.yml", "lockDuration: 9000"+dev+"stalledInterval: 1000", "a.yml:4: | every profile"),
 		one("bullmq", "a.yml", "lockDuration: 9000"+dev+"skipStalledCheck: true", "a.yml:4: | every profile"),
 		one("redisson", "a.yml#dev", "spring.profiles: dev\nlockWatchdogTimeout: 1000\n---\nlockWatchdogTimeout: 9000", "a.yml:4: | conflicts"),

@@ -175,6 +175,7 @@ var uncoveredUses = []scenario{
 	one("redsync", "a.go", "f(redsync.SetRetryDelay(d))", "a.go:1: SetRetryDelay "),
 	one("redsync", "a.go", "o = append(o, redsync.WithGenValueFunc(os.Hostname))", "a.go:1: WithGenValueFunc"),
 	nodeRedlock("new Redlock(clients, {driftFactor: 0})", "a.ts:1: driftFactor"),
+	one("redsync", "a.go", "f(redsync.WithFailFast(true))", "a.go:1: WithFailFast"),
 	one("redsync", "a.go", "f(redsync.WithSetNXOnExtend())", "a.go:1: WithSetNXOnExtend"),
 	one("redsync", "a.go", "f(redsync.WithDriftFactor(0))", "a.go:1: WithDriftFactor"),
 	one("redsync", "a.go", "f(redsync.WithTimeoutFactor(1))", "a.go:1: WithTimeoutFactor"),

@@ -264,6 +264,8 @@ func (c check) assumedValue(d murphi.DurationSetting) string {
 	switch {
 	case d.Value.Sign() == 0 && zero[d.Flag] != "":
 		return zero[d.Flag] + " (--" + d.Flag + ")"
+	case d.Flag == c.FlagOf("travel"):
+		return "a latency of up to " + d.Text + " (--" + d.Flag + ")"
 	case d.Flag == c.FlagOf("lease"):
 		return "a lease of " + d.Text + " (--" + d.Flag + ")"
 	}

@@ -69,7 +69,7 @@ func (c check) offersWriteTimeout() bool {
 func (c check) writesNeverTimeOut() bool {
 	_, hasTimeout := c.DurationOf(subject.WriteTimeoutFlag)
 	travel, _ := c.Duration("travel")
-	hasLatency := travel.Value != nil && travel.Value.Sign() > 0
+	hasLatency := travel.Value != nil && travel.Value.Sign() > 0 && (c.Given(travel.Flag) || !c.Catalogued())
 	mayDelay := slices.Contains(c.Model.FaultKinds(), "delay")
 	return hasTimeout && mayDelay && !c.Enables("delay") && !hasLatency
 }

@@ -267,8 +267,12 @@ func (c *Config) ChecksVersion(params map[string]string) bool {
 
 // DataInLockStore reports whether the check's guard keeps the data in the store of the lock. Storage
 // can then check the lock as part of a write, but a failure of that store hits the data too.
-func (c *Config) DataInLockStore() bool {
-	return strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], InStoreGuard)
+func (c *Config) DataInLockStore() bool { return c.KeepsDataInLockStore(c.Settings.Params) }
+
+// KeepsDataInLockStore is [Config.DataInLockStore] for other parameters.
+func (c *Config) KeepsDataInLockStore(params map[string]string) bool {
+	guard := params[c.FlagOf("guard")]
+	return strings.HasPrefix(guard, InStoreGuard) || guard == "same-session" || guard == "plain-check"
 }
 
 // Offers reports whether the model has a parameter that can take a value.

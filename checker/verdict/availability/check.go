@@ -77,11 +77,16 @@ func (q requirement) validate(c *subject.Config) error {
 	}
 
 	_, err = q.setup(c)
+	_, reason := c.Entry.Refusal(q.flag, q.value)
 	switch {
 	case errors.Is(err, errNeverRenews):
 		return &UnanswerableError{q.flag, fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)}
+	case errors.Is(err, errNoLoops) && reason != "":
+		return &UnanswerableError{q.flag, fmt.Errorf("%w: %s. The products with such a model are %s", err, reason, covered)}
 	case errors.Is(err, errNoLoops):
 		return &UnanswerableError{q.flag, fmt.Errorf("%w; the products with such a model are %s", err, covered)}
+	case q.property == failsOver && reason != "":
+		return &UnanswerableError{q.flag, fmt.Errorf("%w for %s: %s", errNoLoops, c.Name, reason)}
 	case err != nil:
 		return &UnanswerableError{q.flag, err}
 	}
@@ -258,7 +263,7 @@ func completeLoopReport(c *plan.Plan, r *report.Report) {
 // ignoredByLoops returns caveats for the check's latency and clock drift, which no loop model has.
 func ignoredByLoops(c *plan.Plan) (all report.CaveatList) {
 	for _, role := range []string{"travel", "drift"} {
-		if d, ok := c.Duration(role); ok && d.Value.Sign() > 0 {
+		if d, ok := c.Duration(role); ok && d.Value.Sign() > 0 && c.Given(d.Flag) {
 			text := fmt.Sprintf("The outage and the failover were checked without --%s.", d.Flag)
 			all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: text})
 		}

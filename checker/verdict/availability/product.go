@@ -26,6 +26,10 @@ type Product struct {
 	options  map[string]string   // all of group.Options, by the product's name
 	values   map[string]*big.Rat // durations and options as the product clamps them, by their names in expressions
 
+	// shortest is like values, but has the real length of each interval that the product fixes. The
+	// request may have asked for a longer one, and a loop has to cover both.
+	shortest map[string]*big.Rat
+
 	steps   clockSteps
 	step    time.Duration // their total size
 	setback time.Duration // what they add to a takeover
@@ -202,7 +206,7 @@ func (p *Product) evaluate() error {
 	}
 
 	for _, limit := range p.config.Entry.Limits {
-		if limit.Value != "" { // it is not a range
+		if limit.Refused != "" { // the check has no such value
 			continue
 		}
 		name := identifier(limit.Flag)
@@ -212,6 +216,13 @@ func (p *Product) evaluate() error {
 			return err
 		}
 		p.values[name] = clamped
+	}
+
+	p.shortest = maps.Clone(p.values)
+	for flag := range p.config.Entry.FixedIntervals {
+		if p.config.FixedInterval(flag) != "" && p.config.Given(flag) {
+			p.shortest[identifier(flag)] = p.settings.Evaluate(flag, p.config.Entry.Durations[flag])
+		}
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(p.group.Least)) {
@@ -229,7 +240,7 @@ func (p *Product) holds(c condition) bool {
 		return cmp.Or(p.options[name], p.settings.Params[name], p.config.Request.LoopOptions[name])
 	}
 	for name, wanted := range c.When {
-		if value(name) != wanted {
+		if !slices.Contains(strings.Split(wanted, "|"), value(name)) {
 			return false
 		}
 	}
@@ -256,7 +267,11 @@ func (p *Product) configure(l loop) (setup, error) {
 	}
 
 	for flag, expression := range expressions {
-		d, err := p.length(expression)
+		values := p.values
+		if strings.HasSuffix(flag, "-min") {
+			values = p.shortest
+		}
+		d, err := lengthWith(values, expression)
 		if err != nil {
 			return s, err
 		}
@@ -283,7 +298,11 @@ func (p *Product) namesIn(expression string) []string {
 
 // length evaluates an expression, and rounds it up to the resolution.
 func (p *Product) length(expression string) (time.Duration, error) {
-	v, err := murphi.Evaluate(expression, p.values)
+	return lengthWith(p.values, expression)
+}
+
+func lengthWith(values map[string]*big.Rat, expression string) (time.Duration, error) {
+	v, err := murphi.Evaluate(expression, values)
 	if err != nil {
 		return 0, err
 	}

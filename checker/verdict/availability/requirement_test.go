@@ -26,7 +26,7 @@ func TestWhichRequirementsCanBeDecided(t *testing.T) {
 		{"k8s", "max-failover=1m retry-period=500ms", "max-failover", "below 1s"},
 		{"redis", "outage=1s", "outage", "redis never renews its lock"},
 		{"redis", "max-failover=1s", "", ""},
-		{"mysql", "outage=1s", "outage", "the products with such a model are"},
+		{"mysql", "outage=1s", "outage", "(--faults partition). The products with such a model are"},
 		{"mysql", "max-failover=1h", "", ""}, // wait_timeout is 8h, so it is missed whatever a query adds
 		{"mysql", "max-failover=8h", "max-failover", "the takeover time is unknown"},
 	} {

@@ -86,3 +86,30 @@ func TestRequirementUsesOnlyTheFlagsOfItsOwnLoop(t *testing.T) {
 	lock := declaring(t, "options: {sleep: 1s, other: 1s}, retry: SLEEP, waits: [{within: TTL}, {when: {nodes: 1}, never: true}]", "max-failover=1s")
 	expect(t, "declared", slices.Compact(slices.Sorted(slices.Values(usedBy(t, lock)))), "[nodes sleep ttl]")
 }
+
+// A longer interval alone could miss a renewal that falls into the outage at the real one.
+func TestOutageCoversAFixedIntervalAndALongerOne(t *testing.T) {
+	for _, c := range []struct{ name, words, want string }{
+		{"redisson", "renew=12s", "[10s 12.1s]"},
+		{"consul-go", "renew=9s", "[7.5s 9s]"},
+		{"kazoo", "session-timeout=9s renew=4s", "[3s 4s]"},
+		{"consul", "renew=9s", "[9s 9s]"},
+	} {
+		durations := noError(ProductOf(catalogued(t, c.name, c.words))).outage.durations
+		expect(t, c.name, []string{durations["renew-min"], durations["renew"]}, c.want)
+	}
+}
+
+func TestRequirementWithoutAnAnswerHasTheCataloguesReason(t *testing.T) {
+	for _, c := range []struct{ name, words, want string }{
+		{"mongodb", "outage=1s", "it depends on how the driver"},
+		{"mongodb", "max-failover=1m", ""},
+		{"redisson", "outage=1s", ""},
+		{"redisson", "outage=1s .retryAttempts=9", "--retryAttempts"},
+		{"node-redlock", "max-failover=1m nodes=4", "the votes can tie"},
+		{"node-redlock", "max-failover=1m nodes=3", ""},
+	} {
+		_, _, err := validate(catalogued(t, c.name, c.words))
+		expectError(t, c.name+" "+c.words, err, c.want)
+	}
+}

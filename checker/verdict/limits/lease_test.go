@@ -1,6 +1,8 @@
 package limits
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"lockcheck/checker/plan"
@@ -44,6 +46,16 @@ func TestAdviceChangesOnlyADurationThatAUserCanSet(t *testing.T) {
 	} {
 		if got := adjustable(productDefaults(t, c.name), c.flag); got != c.want {
 			t.Errorf("%s --%s: got %t", c.name, c.flag, got)
+		}
+	}
+}
+
+func TestOnlyASettingOfTheProductCanBeVaried(t *testing.T) {
+	for name, want := range map[string]string{"redisson": "check the protocol ttl-watchdog", "liquibase": "no lease to renew", "bullmq": "<nil>", "dynamodb": "<nil>"} {
+		lock := productDefaults(t, name)
+		lock.Request.Timed = true
+		if _, err := varied(lock, "renew", "--vary"); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want %q", name, err, want)
 		}
 	}
 }

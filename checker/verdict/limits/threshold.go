@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
@@ -75,6 +76,12 @@ func varied(p *plan.Plan, name, flag string) (murphi.DurationSetting, error) {
 		return murphi.DurationSetting{}, fmt.Errorf("%s needs --timing bounded", flag)
 	}
 	if d, exists := DurationNamed(p, name); exists {
+		if fact := p.FixedInterval(d.Flag); fact != "" {
+			return d, fmt.Errorf("%s: %s; to vary --%s, check the protocol %s", flag, fact, d.Flag, p.Entry.Base)
+		}
+		if err := subject.Refuses(p.Entry, d.Flag, ""); err != nil {
+			return d, fmt.Errorf("%s: %w", flag, err)
+		}
 		if p.Given(d.Flag) {
 			return d, fmt.Errorf("--%s is varied, so it cannot also be set; omit it", d.Flag)
 		}

@@ -67,6 +67,18 @@ func BenchmarkAnswer(b *testing.B) {
 	})
 }
 
+// BenchmarkProducts measures checks of the locks that share the small job, without its flags. Most of
+// their time goes into reading and compiling the model, so they show what a further rule costs every user.
+func BenchmarkProducts(b *testing.B) {
+	var commands []command
+	for name := range strings.FieldsSeq("k8s dynamodb mongodb azure hazelcast proper-lockfile shedlock-jdbc postgres") {
+		for _, flags := range []string{"", " --job-time 1s --pause 2s", " --job-time 1s --pause 6m"} {
+			commands = append(commands, command{args: "check " + name + " --brief" + flags, status: anyVerdict})
+		}
+	}
+	benchmarkCommands(b, commands)
+}
+
 // BenchmarkAdviceCost reports which share of its allowance a brief answer takes. That is twice its
 // verdict, plus twenty times the verdict of ttl.
 func BenchmarkAdviceCost(b *testing.B) {

@@ -56,8 +56,8 @@ rule "Flood" --! fault flood
 		"check redis --whether":     "--from redis`",
 
 		// The library's model lacks the feature.
-		"check redlock --quorum 3":    "`lockcheck init --model mine.murphi --from redlock`",
-		"check row-lease --renew 10s": "`lockcheck init --model mine.murphi --from row-lease`",
+		"check redlock --quorum 3":   "`lockcheck init --model mine.murphi --from redlock`",
+		"check row-lease --quorum 3": "`lockcheck init --model mine.murphi --from row-lease`",
 	} {
 		args := strings.Fields(command)
 		if args[1] == "OWN" {

@@ -18,7 +18,9 @@ func addOptionFlags(flags *pflag.FlagSet, t *plan.Target, args []string) {
 			continue
 		}
 		duration, found := t.Option(name)
-		if !found {
+		// The plan gives the catalogue's reason for refusing a flag.
+		refused := t.Entry != nil && t.Entry.Refuses[name] != ""
+		if !found && !refused {
 			continue
 		}
 		f := flags.VarPF(paramValue{new(""), "VALUE"}, name, "", "")

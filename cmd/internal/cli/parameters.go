@@ -68,9 +68,9 @@ func (a *app) addModelParameters(cmd *cobra.Command, name string, args []string)
 		if d.Dimension == murphi.Percentage {
 			kind = "RATE"
 		}
-		declare(d.Flag, t.Default(d), kind, withFeature(d.Ann.Help, t, d.Flag, d.Ann.Implies), d.Ann.Start)
+		declare(d.Flag, t.Default(d), kind, withProductsFact(withFeature(d.Ann.Help, t, d.Flag, d.Ann.Implies), t, d.Flag), d.Ann.Start)
 	}
-	for _, shared := range [][2]string{{"ttl", "the lease, unless --" + t.FlagOf("lease") + " is given"}, {"job-time", "longest time from acquiring the lock to the last write"}} {
+	for _, shared := range [][2]string{{"ttl", "the lease, unless --" + t.FlagOf("lease") + " is given"}, {"renew", "the time between renewals, unless --" + t.FlagOf("renew") + " is given"}, {"job-time", "longest time from acquiring the lock to the last write"}} {
 		if _, found := t.Option(shared[0]); found && cmd.Flags().Lookup(shared[0]) == nil {
 			declare(shared[0], "", "DURATION", shared[1], syntax.Pos{})
 		}
@@ -81,6 +81,17 @@ func (a *app) addModelParameters(cmd *cobra.Command, name string, args []string)
 	}
 	addOptionFlags(cmd.Flags(), t, args)
 	return errors.Join(errs...)
+}
+
+// withProductsFact adds to the help of a duration that the product fixes it, or does not have it.
+func withProductsFact(help string, t *plan.Target, flag string) string {
+	if t.Entry == nil {
+		return help
+	}
+	if fact := cmp.Or(t.Entry.FixedInterval(flag, nil), t.Entry.Refuses[flag]); fact != "" {
+		return help + "; " + fact
+	}
+	return help
 }
 
 // withFeature adds to the help of a setting the feature that it turns on, unless the library entry decides that.

@@ -125,7 +125,7 @@ func TestFaultWithoutBudgetIsVacuous(t *testing.T) {
 
 func TestLatencyMakesAMissingWriteTimeoutMatter(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	const gate = "compare ttl-fencing row-lease --faults none --timing bounded --job-time 1s --write-timeout 1s --expect safe"
+	const gate = "compare ttl-fencing cas --faults none --timing bounded --job-time 1s --write-timeout 1s --expect safe"
 	checkCases(t,
 		timingCase{gate + " --travel 2s", cli.ExitIncomplete, "--write-timeout 1s is not modelled", ""},
 		timingCase{gate + " --travel 10ms", cli.ExitOK, "", ""},

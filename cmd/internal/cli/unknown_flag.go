@@ -12,8 +12,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 	"lockcheck/cmd/internal/listing"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -195,12 +197,18 @@ var renewalWords = []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}
 
 // renewalHint names the flag that makes a lock renew, or the one for its interval if it does already.
 func renewalHint(cmd *cobra.Command, t *plan.Target) string {
+	if err := subject.Refuses(t.Facts(), request.RenewFlag, ""); err != nil {
+		return err.Error()
+	}
 	for _, d := range t.Peek().Head.Durations {
-		if d.Flag() != "renew" {
+		if d.Flag() != t.FlagOf("renew") {
 			continue
 		}
 		if feature := cmd.Flag(d.Implies.Flag); feature != nil && feature.DefValue != d.Implies.Value {
 			return didYouMean("--" + d.Implies.Flag + " " + d.Implies.Value)
+		}
+		if fact := t.Facts().FixedInterval(d.Flag(), nil); fact != "" {
+			return "it renews already: " + fact
 		}
 		return "it renews already, and --renew sets the interval"
 	}
@@ -301,6 +309,7 @@ func (a *app) settableFlags(cmd *cobra.Command) (flags []listing.Flag) {
 
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		_, fixed := entry.Fixed(f.Name)
+		fixed = fixed || entry.FixedInterval(f.Name, nil) != ""
 		if f.Hidden || fixed || slices.Contains(entry.Omit, f.Name) {
 			return
 		}

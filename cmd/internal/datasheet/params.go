@@ -119,7 +119,11 @@ func (s *sheet) durations() {
 		if s.p.Target.Entry != nil && s.entry.Sources[d.Flag] == "" && !d.Ann.Optional() {
 			value += ", an example"
 		}
-		s.item("--"+d.Flag, d.Ann.Help+" (default "+value+")", width)
+		value = "default " + value
+		if fact := s.entry.FixedInterval(d.Flag, nil); fact != "" {
+			value = s.p.Target.Default(d) + "; " + fact
+		}
+		s.item("--"+d.Flag, d.Ann.Help+" ("+value+")", width)
 	}
 	for _, r := range s.p.Model.Head.Requires {
 		condition := phrase.FlagNames(r.X.String() + compares[r.Op] + r.Y.String())

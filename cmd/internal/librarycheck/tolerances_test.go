@@ -75,32 +75,26 @@ func TestTolerances(t *testing.T) {
 	for _, p := range []struct {
 		name            string
 		lease, interval float64
-		anyDelay        bool
 	}{
-		{"k8s-lease", 15, 2, false},
-		{"dynamodb-lock", 20, 5, true},
-		{"fenced-lock", 300, 5, false},
-		{"proper-lockfile", 10, 5, false},
-		{"azure-blob-lease", 60, 30, false},
-		{"redisson", 30, 10, false},
-		{"bullmq", 30, 15, false},
-		{"redis-semaphore", 10, 8, false},
-		{"spring-redis", 60, 0, false},
-		{"symfony", 300, 0, false},
-		{"etcd-go", 60, 20 + 0.5, false},
-		{"etcdctl", 10, 10.0/3 + 0.5, false},
-		{"python-etcd3", 60, 0, false},
-		{"curator --wake-up pings", 40, 40.0 / 3, false},
-		{"kazoo", 10, 10.0 / 3, false},
-		{"consul --health-check off", 15, 7.5, false},
+		{"k8s-lease", 15, 2},
+		{"fenced-lock", 300, 5},
+		{"proper-lockfile", 10, 5},
+		{"azure-blob-lease", 60, 30},
+		{"redisson", 30, 10},
+		{"bullmq", 30, 15},
+		{"redis-semaphore", 10, 8},
+		{"spring-redis", 60, 0},
+		{"symfony", 300, 0},
+		{"etcd-go", 60, 20 + 0.5},
+		{"etcdctl", 10, 10.0/3 + 0.5},
+		{"python-etcd3", 60, 0},
+		{"curator --wake-up pings", 40, 40.0 / 3},
+		{"kazoo", 10, 10.0 / 3},
+		{"consul --health-check off", 15, 7.5},
 	} {
 		slack := p.lease - p.interval
-		delay := slack
-		if p.anyDelay {
-			delay = math.Inf(1)
-		}
 		add(p.name, "pause=1", "max-pause", slack)
-		add(p.name, "delay=1", "max-delay", delay)
+		add(p.name, "delay=1", "max-delay", slack)
 		add(p.name, "none", "drift", slack/(p.lease+p.interval))
 	}
 	for _, name := range []string{"pg-advisory", "liquibase", "terraform"} {
@@ -108,7 +102,10 @@ func TestTolerances(t *testing.T) {
 		add(name, "delay=1", "max-delay", math.Inf(1))
 	}
 
-	const safeTime = 0.9999 * 20
+	const safeTime, latency = 15, 0.01
+	add("dynamodb-lock", "pause=1", "max-pause", 19.999-5-2*latency)
+	add("dynamodb-lock", "delay=1", "max-delay", 19.999-5-2*latency)
+	add("dynamodb-lock --travel 0s", "none", "drift", (20.0-5)/(20+5))
 	for _, r := range []struct {
 		name, faults, flag string
 		value              float64
@@ -117,9 +114,9 @@ func TestTolerances(t *testing.T) {
 		{"k8s-lease", "partition=1,pause=1", "max-pause", 15 - 2 - 10},
 		{"k8s-lease", "partition=1,delay=1", "max-delay", 15 - 2 - 10},
 		{"k8s-lease", "partition=1", "drift", (15.0 - 2 - 10) / (15 + 2 + 10)},
-		{"dynamodb-lock", "partition=1,pause=1", "max-pause", 20 - safeTime},
-		{"dynamodb-lock", "partition=1,delay=1", "max-delay", 20 - safeTime},
-		{"dynamodb-lock", "partition=1", "drift", (20 - safeTime) / (20 + safeTime)},
+		{"dynamodb-lock --safe-time 15s", "partition=1,pause=1", "max-pause", 20 - safeTime - latency},
+		{"dynamodb-lock --safe-time 15s", "partition=1,delay=1", "max-delay", 20 - safeTime - latency},
+		{"dynamodb-lock --safe-time 15s --travel 0s", "partition=1", "drift", (20.0 - safeTime) / (20 + safeTime)},
 		{"k8s-lease", "partition=1,freeze=1", "max-pause", 15 - 2 - 10},
 		{"k8s-lease --release after-stop", "pause=1", "max-pause", 10},
 		{"mysql", "none", "work", 8 * 3600},
@@ -149,6 +146,7 @@ func TestTolerances(t *testing.T) {
 		{"azure-blob-lease --drift 10%", 60/fast - 30/slow - 2*travel},
 		{"fenced-lock --drift 10%", 300/fast - 5/slow - travel},
 		{"row-lease --drift 10% --work 2s", 30/fast - 2*travel - work},
+		{"row-lease --drift 10% --renew 10s", 30/fast - 10/slow - 3*travel},
 		{"shedlock-jdbc --drift 10% --work 2s", 30/fast - 3*travel - work},
 		{"rwlock --drift 10% --work 2s", 30/fast - travel - work},
 		{"semaphore --drift 10% --work 2s", 30/fast - travel - work},

@@ -187,7 +187,7 @@ func (c *specCopy) describe(params map[string]string) {
 			notes = append(notes, fmt.Sprintf("requires %s %s %s %q", durationName(limit.Flag), comparison, bound, why))
 		}
 	}
-	for _, limit := range e.Limits {
+	for _, limit := range e.LimitsFor(params, nil) {
 		require(limit, ">=", limit.Min)
 		require(limit, "<=", limit.Max)
 	}

@@ -30,7 +30,11 @@ var conventional = map[string][]string{
 
 // FlagImplies reports whether a parameter or duration has a role by the name of its flag alone.
 func FlagImplies(flag, role string) bool {
-	return flag == role || slices.Contains(conventional[role], strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))
+	if flag == role {
+		return true
+	}
+	names := conventional[role] // most roles have none
+	return names != nil && slices.Contains(names, strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))
 }
 
 // Flag returns the flag of the parameter or duration that has a role, or else

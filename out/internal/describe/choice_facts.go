@@ -80,10 +80,11 @@ func choiceAssumptions(m *report.Matrix) []string {
 	var shared Shared
 	locks := 0               // that have any
 	var environment []string // such as "no latency (--travel)", which is about no lock in particular
+	oneLatency := assumeOneLatency(m)
 	for i := range m.Rows {
 		clauses := assumptionsOf(&m.Rows[i])
 		for _, clause := range clauses {
-			if strings.HasSuffix(clause, " (--drift)") || strings.HasSuffix(clause, " (--travel)") {
+			if strings.HasSuffix(clause, " (--drift)") || isAboutLatency(clause) && oneLatency {
 				environment = appendNew(environment, clause)
 			} else {
 				shared.Add(m.Rows[i].Name(), clause)
@@ -109,6 +110,19 @@ func choiceAssumptions(m *report.Matrix) []string {
 		texts = append(texts, namesOf(group[0])+": "+strings.Join(group, "; "))
 	}
 	return texts
+}
+
+func isAboutLatency(clause string) bool { return strings.HasSuffix(clause, " (--travel)") }
+
+// assumeOneLatency reports whether no two locks assume different latencies, as DynamoDB and Redis do.
+func assumeOneLatency(m *report.Matrix) bool {
+	var latencies []string
+	for i := range m.Rows {
+		for _, clause := range filter(assumptionsOf(&m.Rows[i]), isAboutLatency) {
+			latencies = appendNew(latencies, clause)
+		}
+	}
+	return len(latencies) <= 1
 }
 
 // openingOfRequirement matches what a condition need not repeat in a list of assumptions.

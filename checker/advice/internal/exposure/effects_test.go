@@ -78,7 +78,8 @@ func TestJobThatReadsBesideASafe(t *testing.T) {
 		{"ttl-fencing", "faults=pause workload=rmw reads=fenced", "harmless --workload rmw"},
 		{"ttl", "faults=none workload=rmw", "harmless --workload rmw"},
 		{"ttl", "faults=none workload=rmw property=grant-exclusion", "no question"},
-		{"mongodb", "faults=none", "not-modelled"},
+		{"mongodb", "faults=none", "harmless --workload rmw"},
+		{"rwlock", "faults=none property=no-stale-write", "not-modelled"},
 		{"cron-lock", "faults=none", "no question"},
 	} {
 		e := plantest.Must(exposure.OfSafe(t.Context(), planWith(c.lock, "pause,crash", c.words)))

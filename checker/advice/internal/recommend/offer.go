@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verdict/availability"
 	"lockcheck/checker/verdict/limits"
 	"lockcheck/checker/verdict/sweep"
@@ -129,10 +130,22 @@ func offerObstacle(e *evaluator) (why, advice string) {
 	if closest.lease > e.lease.floor {
 		why += " and meets the rest"
 	}
-	if _, canRenew := e.lock.DurationOf("renew"); canRenew && unrenewedJob(e) > 0 {
-		advice = "That is without renewals. If your code renews the lock, give --renew."
+	return why, cmp.Or(e.outageRemedy(), renewalAdvice(e))
+}
+
+// renewalAdvice says how to check with renewals, if the lock can have them and the job has none.
+func renewalAdvice(e *evaluator) string {
+	interval, canRenew := e.lock.DurationOf(request.RenewFlag)
+	switch {
+	case !canRenew || unrenewedJob(e) == 0:
+		return ""
+	case e.lock.Entry.TakesRenewalInterval():
+		return "That is without renewals. If your code renews the lock, give --renew."
+	case e.lock.FixedInterval(interval.Flag) != "":
+		feature := interval.Ann.Implies
+		return "That is without renewals. If yours renews, give --" + feature.Flag + " " + feature.Value + "."
 	}
-	return why, cmp.Or(e.outageRemedy(), advice)
+	return ""
 }
 
 // unrenewedJob returns the job's time if the lease is known not to be renewed, and otherwise 0.

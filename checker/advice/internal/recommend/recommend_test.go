@@ -155,7 +155,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, c := range []struct{ product, words, want string }{
 		// The lease lasts for at least four heartbeats.
-		{"dynamodb-lock", "max-failover=10s", "[20>6 19.998s>4s* 5>1] 3 [refreshPeriod]"},
+		{"dynamodb-lock", "max-failover=10s", "[20>6 19.999s>4s* 5>1] 3 [refreshPeriod]"},
 		// The deadline is a number of retries.
 		{"consul", "outage=5s health-check=off", "[15s>15s 0>4] 2 [MonitorRetryTime]"},
 		// Nothing is required, but a partition is unsafe.
@@ -212,4 +212,14 @@ func TestLeaseIsWrittenInSecondsBelowTenMinutes(t *testing.T) {
 func TestLeaseCanBeShortenedToASecond(t *testing.T) {
 	target := lease("partition "+allButPauseAndPartition, noDrift...)
 	plantest.Equal(t, "options", recommendation(t, target, "work=100ms ttl=2500ms max-failover=1s").Options, "--ttl 1s")
+}
+
+func TestAnOfferNamesOnlyAWayToRenewThatTheProductHas(t *testing.T) {
+	for name, want := range map[string]string{"row-lease": "give --renew.", "shedlock-jdbc": "give --renewal checked.", "rwlock": ""} {
+		check := plantest.Plan(plantest.Must(plan.Library(name)), "job-time=4m pause=1s max-failover=1m")
+		offer := plantest.Must(advice.Offer(t.Context(), check, nil))
+		if !strings.HasSuffix(offer.Advice, want) || want == "" && offer.Advice != "" {
+			t.Errorf("%s: got %q, want %q", name, offer.Advice, want)
+		}
+	}
 }

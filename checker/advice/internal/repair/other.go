@@ -17,6 +17,16 @@ func (s *Search) Other(fix *report.Fix) *report.OtherRepair {
 		return nil
 	}
 
+	// What such a fix leaves is a failure of the store, which would lose the version too.
+	if fix != nil && s.check.KeepsDataInLockStore(fix.Params) {
+		return nil
+	}
+
+	// The entry of a product that cannot change its guard lists this repair only to offer it here.
+	inStore := s.inStoreRepair()
+	if inStore != nil && !practical(s.check, inStore.Params) {
+		return inStore
+	}
 	if repair := versionCheck(s.check); s.suitsVersionCheck() && s.mayHelp(repair) {
 		return &report.OtherRepair{
 			Kind:     report.VersionCheckRepair,
@@ -25,7 +35,11 @@ func (s *Search) Other(fix *report.Fix) *report.OtherRepair {
 			Property: lostUpdate,
 		}
 	}
+	return inStore
+}
 
+// inStoreRepair returns the catalogue's repair for data in the lock's store, or nil.
+func (s *Search) inStoreRepair() *report.OtherRepair {
 	if !s.check.Catalogued() || s.check.DataInLockStore() {
 		return nil
 	}

@@ -18,8 +18,11 @@ func TestOtherRepair(t *testing.T) {
 		{"redis", "ttl=30s pause=45s", "redis --guard compare-version --ttl 30s --workload rmw --pause 45s"},
 		{"redis", "acquire-error=succeeds faults=failover", "redis --acquire-error succeeds --guard compare-version --workload rmw --faults failover"},
 		{"shedlock-jdbc", "faults=pause", "shedlock-jdbc --guard in-store --faults pause"},
+		{"hazelcast", "faults=partition", "fenced-lock" + versionCheck + " --faults partition --property no-lost-update"},
 		{"ttl-zombie-renewal", "faults=pause,crash", "ttl-zombie-renewal" + versionCheck + " --faults pause,crash --property no-lost-update"},
 
+		{"row-lease", "faults=pause", ""}, // its fix keeps the data beside the lock
+		{"pg-advisory-same-session", "faults=failover", ""},
 		{"bullmq", "faults=failover", ""},                        // both holders run the same job
 		{"redis", "workload=two-resources faults=failover", ""},  // one row has no version for both, and not-for rules out in-store
 		{"redis", "guard=in-store faults=failover", ""},          // the failover would hit the version too

@@ -60,7 +60,7 @@ func (b *builder) build(edit func(*syntax.Model, *murphi.Settings) error) error 
 	}
 	untrack(m, r.Untracked)
 	job := b.declareJobTime()
-	if refused := options.ApplyLimits(m, lock.Facts().Limits, r.Params); refused != nil {
+	if refused := options.ApplyLimits(m, r.Limits, r.Params); refused != nil {
 		return request.Invalid(refused.Name, r.Params[refused.Name], refused)
 	}
 	var invalid syntax.Diagnostics

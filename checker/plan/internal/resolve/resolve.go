@@ -42,8 +42,9 @@ type Recipe struct {
 	murphi.Config
 	Invariants []string
 	Symmetry   bool
-	Exclusion  string   // the type of clients, if mutual-exclusion must be added
-	Untracked  []string // properties that the model cannot decide; see unrequestedExtras
+	Exclusion  string        // the type of clients, if mutual-exclusion must be added
+	Limits     []specs.Limit // of the product, with these settings
+	Untracked  []string      // properties that the model cannot decide; see unrequestedExtras
 }
 
 // Describe adds this meaning and its lock to a config that has its model and request.
@@ -88,6 +89,9 @@ func (rs *resolver) resolve() error {
 	for _, info := range murphi.Params(rs.model) {
 		rs.Defaults[info.Flag] = info.Default
 	}
+	if err := rs.refuseAbsentSettings(); err != nil {
+		return err
+	}
 	if req.Fencing {
 		if err := rs.applyFencing(); err != nil {
 			return err
@@ -104,6 +108,7 @@ func (rs *resolver) resolve() error {
 	if err != nil {
 		return err
 	}
+	rs.keepFixedIntervals(params)
 	rs.applyOverrun(params)
 	if !req.Timed && params[subject.WriteTimeoutFlag] != "" { // without timing, any delay can outlast it
 		rs.Used = append(rs.Used, subject.WriteTimeoutFlag)
@@ -121,6 +126,7 @@ func (rs *resolver) resolve() error {
 		Invariants: req.Invariants,
 		Symmetry:   !req.NoSymmetry,
 		Exclusion:  rs.missingExclusion(),
+		Limits:     rs.lock.Facts().LimitsFor(params, req.LoopOptions),
 		Untracked:  rs.unrequestedExtras(),
 	}
 	return nil
