@@ -14,6 +14,12 @@ var watchdogFixes = []fixTrial{
 	{"redis-py: a watchdog", tryRedisPyWatchdog, []string{
 		"create the lock with thread_local=False, and let a watchdog thread call its reacquire()",
 	}},
+	{"ShedLock: a watchdog", tryKeepAlive, []string{
+		"KeepAliveLockProvider renews at half of lockAtMostFor, which must be 30s or more. It checks the owner only with safeUpdate.",
+		"turn on safeUpdate and, if lockAtMostFor is 30s or more, renew the lease with KeepAliveLockProvider",
+		"if lockAtMostFor is 30s or more, renew the lease with KeepAliveLockProvider",
+		"a heartbeat moves lock_until, if locked_by is still the holder's and lock_until has not passed",
+	}},
 	{"Spring: your own renewals", trySpringRenewals, []string{
 		"call renewLock(key) from your own task, or renewLock(key, lease) if you acquire with a lease. Catch its errors, and cancel the task before unlock()",
 		"set no renewal task scheduler. Call renewLock(key) from your own task, or renewLock(key, lease) if you acquire with a lease. Catch its errors, and cancel the task before unlock()",

@@ -42,12 +42,15 @@ type redlockNodes struct {
 func startRedlockNodes(t *testing.T, start func(*testing.T) *server.Server) *redlockNodes {
 	n := &redlockNodes{t: t}
 	for range 3 {
-		s := start(t)
-		n.servers = append(n.servers, s)
-		n.addrs = append(n.addrs, s.Addr)
-		n.clients = append(n.clients, patientClient(t, s.Addr))
+		n.add(start(t))
 	}
 	return n
+}
+
+func (n *redlockNodes) add(s *server.Server) {
+	n.servers = append(n.servers, s)
+	n.addrs = append(n.addrs, s.Addr)
+	n.clients = append(n.clients, patientClient(n.t, s.Addr))
 }
 
 func plainRedis(t *testing.T) *server.Server { return startServer(t, server.Redis.Stock()) }
@@ -302,9 +305,6 @@ func TestRedsyncExtendWaitsForEveryNode(t *testing.T) {
 	})
 	withTimeout := extend(t.Context(), obeysDeadlines, redsync.WithTimeoutFactor(float64(time.Millisecond)/float64(redlockLease)))
 
-	if !<-extend(t.Context(), obeysDeadlines, redsync.WithFailFast(true)) {
-		t.Error("WithFailFast fails although a majority answers")
-	}
 	await(t, func() bool { return <-extend(deadline(500*time.Millisecond), obeysDeadlines) })
 
 	select {

@@ -2,6 +2,7 @@
 // settings as JSON, and the nodes.
 //
 //   extend  extends the lock for each line of input, and prints whether that succeeded
+//   extend-first  does the same, but always with the lock that acquire() returned
 //   using   runs an endless job in using(), on a simulated clock. Each line of input advances that by
 //           so many ms. It then prints the job's state, and the time in ms until the library's timer.
 import { once } from "node:events";
@@ -22,7 +23,8 @@ async function extendOnRequest() {
   console.log(true);
   for await (const _ of createInterface({ input: process.stdin })) {
     try {
-      lock = await lock.extend(lease);
+      const extended = await lock.extend(lease);
+      lock = mode === "extend" ? extended : lock;
       console.log(true);
     } catch {
       console.log(false);
