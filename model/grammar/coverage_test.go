@@ -156,7 +156,7 @@ func TestEveryNodeInEveryPosition(t *testing.T) {
 			}
 		}
 		for n, at := range unvisited {
-			if at != "" {
+			if at != "" && !assignsUndefined(n, at) {
 				t.Fatalf("seed %d: InspectCode skips the %s in %s", seed, kindOf(n), at)
 			}
 		}
@@ -167,6 +167,15 @@ func TestEveryNodeInEveryPosition(t *testing.T) {
 	if len(missing) > 0 {
 		t.Errorf("never generated: %s", strings.Join(slices.Sorted(maps.Keys(missing)), ", "))
 	}
+}
+
+// assignsUndefined reports whether a node is gone once the check has made `undefine x` of `x := undefined`.
+func assignsUndefined(n syntax.Node, at string) bool {
+	if assign, isAssign := n.(*syntax.Assign); isAssign {
+		n, at = assign.Src, "Assign.Src"
+	}
+	id, isName := n.(*syntax.Ident)
+	return isName && id.Name == "undefined" && at == "Assign.Src"
 }
 
 // notCode are the positions of constants, and of the goal that --fair turns into a cover.

@@ -32,12 +32,21 @@ func (g *generator) call(result *typ, pure bool) string {
 	}
 	for _, p := range f.scope {
 		if p.readOnly {
-			args = append(args, g.expr(p.typ))
+			args = append(args, g.argument(p.typ))
 		} else {
 			args = append(args, g.writable(p.typ))
 		}
 	}
 	return f.name + "(" + strings.Join(args, ", ") + ")"
+}
+
+// argument returns an argument for a parameter by value.
+func (g *generator) argument(t *typ) string {
+	value := g.expr(t)
+	if g.saysUndefined(12) {
+		return "undefined"
+	}
+	return value
 }
 
 // declare adds a function. It leaves half of the fuel to the arguments.
@@ -74,11 +83,25 @@ func (g *generator) declare(c context) {
 		body += g.block() + " "
 	}
 	if c.result != nil && (g.Careful || g.Portable || g.chance(97)) {
-		body += g.returnStmt()
+		body += g.sometimesInSwitch(g.returnStmt())
 	}
 	g.declared = append(g.declared, fmt.Sprintf("%s; %sbegin %s end;", head, locals, body))
 	g.functions = append(g.functions, f)
 	g.fuel += saved
+}
+
+// sometimesInSwitch may put a function's last statement in each case of a switch without else. The
+// function then always returns only if the switch lists every value.
+func (g *generator) sometimesInSwitch(last string) string {
+	i := slices.IndexFunc(g.scope, func(v variable) bool { return v.typ == boolean })
+	if i < 0 || g.spellings.IntN(3) > 0 {
+		return last
+	}
+	cases := "case true: " + last
+	if g.Careful || g.Portable || g.spellings.IntN(4) > 0 {
+		cases += " case false: " + last
+	}
+	return "switch " + g.scope[i].name + " " + cases + " end;"
 }
 
 // locals may bind a local variable. It returns the declaration and first statement.

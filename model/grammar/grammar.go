@@ -39,6 +39,7 @@ type generator struct {
 	Options
 	random      *rand.Rand
 	marks       *rand.Rand // for annotations that change no step, so that they leave the rest of a seed's model alone
+	spellings   *rand.Rand // likewise for the word undefined and for switches that list every value
 	weights     map[string]int
 	names       int
 	chooses     bool // rulesets choose tokens, instead of a counter issuing them
@@ -65,6 +66,7 @@ type context struct {
 func Model(seed uint64, opt Options) string {
 	g := &generator{Options: opt, types: types, random: rand.New(rand.NewPCG(seed, 0x6a3)), weights: map[string]int{}}
 	g.marks = rand.New(rand.NewPCG(seed, 0x0b7))
+	g.spellings = rand.New(rand.NewPCG(seed, 0x51e))
 	g.Careful = g.chance(40) || g.Careful
 	g.chooses = g.chance(40)
 	add := func(item string) { g.items = append(g.items, item) }
@@ -122,6 +124,11 @@ func Model(seed uint64, opt Options) string {
 }
 
 func (g *generator) chance(percent int) bool { return g.random.IntN(100) < percent }
+
+// saysUndefined sometimes chooses the value `undefined`, which older releases of Rumur lack.
+func (g *generator) saysUndefined(percent int) bool {
+	return !g.Portable && !g.Careful && g.spellings.IntN(100) < percent
+}
 
 // optional sometimes returns the annotation that makes a rule optional, to follow its other annotations.
 func (g *generator) optional(annotations string) string {

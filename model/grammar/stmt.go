@@ -136,6 +136,8 @@ func (g *generator) write(kind string) string {
 	}
 	form := "@ := #;"
 	switch {
+	case kind == "undefine" && g.saysUndefined(50):
+		return x + " := undefined;"
 	case kind == "undefine", kind == "clear" && (!t.has(client) || g.chance(20)):
 		return kind + " " + x + ";"
 	case kind != "update":

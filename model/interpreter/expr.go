@@ -31,6 +31,9 @@ func (r *run) place(e syntax.Expr) place {
 		case *syntax.EnumMember:
 			return holding(d.Type, d.Index)
 		case *syntax.VarDecl:
+			if d.Unset {
+				return fresh(d.Type)
+			}
 			if !d.Local {
 				return place{d.Type, r.state[r.offset[d.Slot]:][:size(d.Type)]}
 			}

@@ -50,6 +50,8 @@ func Export(m *syntax.Model, opt ExportOptions) string {
 		at := slices.IndexFunc(items, isRuleItem)
 		items = slices.Insert(items, at, syntax.Item(&syntax.VarDecl{Name: x.calm, TypeExpr: &syntax.TypeName{Name: "boolean"}, Last: true}), syntax.Item(x.calmRule()))
 	}
+	items, restoreArguments := withUnsetVariables(m, items)
+	defer restoreArguments()
 	defer bitwiseForRumur(m)()
 	return exportHeader(m) + withoutAnnotations(syntax.Print(&syntax.Model{Items: items}))
 }

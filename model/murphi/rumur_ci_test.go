@@ -41,3 +41,14 @@ func TestRumurAcceptsPrintedProtocols(t *testing.T) {
 		})
 	}
 }
+
+func TestRumurAcceptsAnExportOfUndefined(t *testing.T) {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "m.m")
+	if err := os.WriteFile(file, []byte(Export(checkedModel(t, saysUndefined), ExportOptions{})), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.CommandContext(t.Context(), "rumur", "-o", filepath.Join(dir, "m.c"), file).CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, out)
+	}
+}

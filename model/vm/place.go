@@ -32,6 +32,9 @@ type place struct {
 func (c *compiler) place(e syntax.Expr) place {
 	switch e := e.(type) {
 	case *syntax.Ident:
+		if syntax.IsUnset(e) {
+			return c.unset(e.Of())
+		}
 		return c.boundTo(e.Decl).place
 	case *syntax.FieldExpr:
 		return c.field(c.place(e.X), e.Field)
@@ -295,6 +298,13 @@ func (c *compiler) clear(p place) {
 // temporary gives a value that no name stands for registers of its own.
 func (c *compiler) temporary(t *syntax.Type) place {
 	return place{kind: inRegister, n: int(c.reg(c.layout.sizes.of(t))), typ: t, local: true}
+}
+
+// unset returns registers that hold an undefined value of type t.
+func (c *compiler) unset(t *syntax.Type) place {
+	p := c.temporary(t)
+	c.emit(instr{op: opUndef, a: uint16(p.n), x: int64(c.layout.sizes.of(t))})
+	return p
 }
 
 // copy copies a variable, undefined parts included. The parts of dst and src

@@ -1,6 +1,8 @@
 package vm
 
 import (
+	"slices"
+
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -152,8 +154,10 @@ func (c *compiler) switchStmt(s *syntax.SwitchStmt) {
 	x := c.expr(s.X)
 	end := c.newLabel()
 	var otherwise *syntax.SwitchCase
-	for _, cs := range s.Cases {
-		if len(cs.Labels) == 0 {
+	for i, cs := range s.Cases {
+		// If the cases list a whole enum, the last needs no test, and no code is left for a value without a case.
+		takesTheRest := i == len(s.Cases)-1 && otherwise == nil && s.Total() && hasConstantLabels(cs)
+		if len(cs.Labels) == 0 || takesTheRest {
 			otherwise = cs
 			continue
 		}
@@ -171,6 +175,13 @@ func (c *compiler) switchStmt(s *syntax.SwitchStmt) {
 		c.stmts(otherwise.Body)
 	}
 	c.here(end)
+}
+
+func hasConstantLabels(cs *syntax.SwitchCase) bool {
+	return !slices.ContainsFunc(cs.Labels, func(label syntax.Expr) bool {
+		_, isConstant := syntax.ConstValue(label)
+		return !isConstant
+	})
 }
 
 // branchEqual jumps to l if two values are equal.

@@ -82,8 +82,11 @@ type VarDecl struct {
 	Hidden  bool   // set by an analysis that adds the variable for itself: no trace shows it
 
 	// Set by Check.
-	Type   *Type
-	Local  bool
+	Type  *Type
+	Local bool
+	// Unset marks the local variable that Check makes of an argument `undefined`. It is in
+	// no frame, and nothing assigns it.
+	Unset  bool
 	Slot   int // state variables: index in Model.Vars; locals: index in Frame
 	number int // see NumberOf
 }
@@ -179,6 +182,8 @@ type Func struct {
 	Locals  []Item // const, type and var declarations
 	Body    []Stmt
 	Observe bool // annotation observe
+	// Exhaustive is the annotation that makes each switch in the body list every value once.
+	Exhaustive bool
 
 	// Set by Check.
 	ResultType *Type

@@ -92,6 +92,16 @@ type (
 	}
 )
 
+// IsUnset reports whether a checked expression is the argument `undefined`.
+func IsUnset(e Expr) bool {
+	id, isName := e.(*Ident)
+	if !isName {
+		return false
+	}
+	v, isVariable := id.Decl.(*VarDecl)
+	return isVariable && v.Unset
+}
+
 // Op is an operator.
 type Op uint8
 

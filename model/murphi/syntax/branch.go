@@ -1,5 +1,7 @@
 package syntax
 
+import "slices"
+
 // Bodies is [Bodies] without those that the constants rule out.
 func PossibleBodies(s Stmt) (bodies [][]Stmt) {
 	switch s := s.(type) {
@@ -38,6 +40,26 @@ func possibleCases(s *SwitchStmt) (bodies [][]Stmt) {
 		}
 	}
 	return bodies
+}
+
+// Unlisted returns the members of a checked switch's enum that no constant label names.
+func (s *SwitchStmt) Unlisted() []*EnumMember {
+	listed := map[int64]bool{}
+	for _, c := range s.Cases {
+		for _, label := range c.Labels {
+			if v, known := ConstValue(label); known {
+				listed[v] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(s.X.Of().Members), func(m *EnumMember) bool { return listed[m.Index] })
+}
+
+// Total reports whether a checked switch always runs one of its cases: it has an else, or
+// lists every member of its enum.
+func (s *SwitchStmt) Total() bool {
+	hasElse := slices.ContainsFunc(s.Cases, func(c *SwitchCase) bool { return len(c.Labels) == 0 })
+	return hasElse || s.X.Of().Kind == Enum && len(s.Unlisted()) == 0
 }
 
 // Decided returns the value of a condition that the constants decide, such as FENCED & x if FENCED

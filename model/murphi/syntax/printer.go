@@ -169,6 +169,9 @@ func (p *printer) function(f *Func) {
 	if f.Observe {
 		note = "observe"
 	}
+	if f.Exhaustive {
+		note = strings.TrimSpace(note + " exhaustive")
+	}
 	var params []string
 	for ps := f.Params; len(ps) > 0; {
 		n := sameParams(ps)

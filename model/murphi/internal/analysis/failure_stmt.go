@@ -199,12 +199,8 @@ func alwaysReturns(list []syntax.Stmt) bool {
 				return true
 			}
 		case *syntax.SwitchStmt:
-			all, hasElse := true, false
-			for _, cs := range s.Cases {
-				all = all && alwaysReturns(cs.Body)
-				hasElse = hasElse || len(cs.Labels) == 0
-			}
-			if all && hasElse {
+			goesOn := slices.ContainsFunc(s.Cases, func(cs *syntax.SwitchCase) bool { return !alwaysReturns(cs.Body) })
+			if !goesOn && s.Total() {
 				return true
 			}
 		}

@@ -203,6 +203,9 @@ func (c *checker) function(f *syntax.Func) {
 	c.fn, c.locals = f, 0
 	c.localDecls(f.Locals)
 	c.stmts(f.Body)
+	if f.Exhaustive {
+		c.requireExhaustive(f)
+	}
 	c.fn = nil
 	c.pop()
 	c.pop()

@@ -312,7 +312,11 @@ func (c *checker) quantifier(q *syntax.Quantifier) {
 // is unknown.
 func (c *checker) call(at syntax.Node, name string, args []syntax.Expr) *syntax.Func {
 	for _, a := range args {
-		c.expr(a)
+		if c.isUndefinedValue(a) {
+			setType(a, invalid) // until its parameter gives it one
+		} else {
+			c.expr(a)
+		}
 	}
 	f, ok := c.lookup(name).(*syntax.Func)
 	if !ok {
@@ -330,6 +334,10 @@ func (c *checker) call(at syntax.Node, name string, args []syntax.Expr) *syntax.
 }
 
 func (c *checker) argument(a syntax.Expr, p *syntax.Param, name string) {
+	if c.isUndefinedValue(a) {
+		c.undefinedArgument(a.(*syntax.Ident), p, name)
+		return
+	}
 	t := a.Of()
 	if t == invalid || p.Type == invalid {
 		return

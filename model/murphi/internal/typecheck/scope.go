@@ -187,7 +187,9 @@ func (c *checker) globalNames() []string {
 // foreignHint gives the Murphi equivalent of a name from another language, or "".
 func foreignHint(name, wanted string) string {
 	switch wanted + " " + strings.ToLower(name) {
-	case "value null", "value nil", "value undefined":
+	case "value undefined":
+		return name + " can only be assigned, or passed as an argument; test for it with `isundefined(x)`"
+	case "value null", "value nil":
 		return "Murphi has no " + name + " value: write `undefine x` to unset x and `isundefined(x)` to test it"
 	case "value now", "value time", "value clock", "function now", "function time", "type clock", "type time", "type duration", "type timestamp":
 		return "a model cannot read the time: write a rule for the moment at which it is up, with `--! delay [TTL, TTL]`"

@@ -8,8 +8,9 @@ import (
 
 // stmts resolves and types statements.
 func (c *checker) stmts(list []syntax.Stmt) {
-	for _, s := range list {
-		c.stmt(s)
+	for i, s := range list {
+		list[i] = c.lowerUndefined(s)
+		c.stmt(list[i])
 	}
 }
 
