@@ -70,7 +70,10 @@ func setEffect[S any](m *gomodel.Model[S], c int, sentence string, effect func(*
 	m.Definition().Steps[stepIndex(m, c, sentence)].Effect = effect
 }
 
-const releaseStep = "{c} releases the lock"
+const (
+	writeStep   = "{c} starts a write"
+	releaseStep = "{c} releases the lock"
+)
 
 // ttlWithRetriedRelease adds what tells a correct release from a wrong one: it can be late or
 // repeated, and must never delete another client's key.
@@ -101,8 +104,8 @@ func ttlWithRetriedRelease() *gomodel.Model[ttlState] {
 	}
 
 	m.Invariant("no-wrong-release", func(s ttlState) bool {
-		for c, client := range s.Client {
-			if s.Key != client.Value && deletesKey(s, c) {
+		for c := range releases {
+			if s.Key != s.Client[c].Value && deletesKey(s, c) {
 				return false
 			}
 		}
@@ -172,15 +175,13 @@ func fetchTokenLater(m *gomodel.Model[ttlState], c int) {
 	delayTokenRequest(m, c)
 }
 
-// beforeSending adds an action to each step in which a write that will arrive leaves the client.
+// beforeSending adds an action to the step in which a write leaves the client.
 func beforeSending(m *gomodel.Model[ttlState], c int, action func(*ttlState)) {
-	for _, sentence := range []string{"{c} writes", "{c}'s write is delayed"} {
-		effect := m.Definition().Steps[stepIndex(m, c, sentence)].Effect
-		setEffect(m, c, sentence, func(s *ttlState) {
-			action(s)
-			effect(s)
-		})
-	}
+	effect := m.Definition().Steps[stepIndex(m, c, writeStep)].Effect
+	setEffect(m, c, writeStep, func(s *ttlState) {
+		action(s)
+		effect(s)
+	})
 }
 
 func delayTokenRequest(m *gomodel.Model[ttlState], c int) {

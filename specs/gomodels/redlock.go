@@ -9,14 +9,12 @@ import (
 
 const nodes, majority = 3, 2
 
-// redlockAttempts is below maxAttempts, because a third attempt multiplies the states.
-const redlockAttempts = 2
-
 type redlockState struct {
 	Attempts uint8
 	Key      [nodes]uint8 // each node's value, or 0
-	Client   [2]redlockClient
-	Delayed  [2]write // by client
+	Client   [maxClients]redlockClient
+	Sent     [maxClients]write // by client
+	Delayed  [maxClients]write // likewise, those that the network holds up
 	Observer observe.Observer
 }
 
@@ -24,22 +22,25 @@ type redlockClient struct {
 	Phase     phase
 	Value     uint8       // unique to this attempt
 	Contacted [nodes]bool // it has sent SET to the node, and no release yet
-	Votes     uint8
-	Late      bool // a fault has held it up, so its keys may expire
+	Votes     uint8       // 0 once it is done acquiring, which saves states
+	Late      bool        // a fault has held it up, so its keys may expire
 }
 
 // Redlock sets a key on each of three independent Redis nodes. A client holds the lock
 // if a majority accepted, and its own clock then says that the keys are still valid.
-func Redlock() *gomodel.Model[redlockState] {
+func Redlock() *gomodel.Model[redlockState] { return redlock(2) }
+
+func redlock(clients int) *gomodel.Model[redlockState] {
+	attempts := uint8(clients) // each further one multiplies the states
 	type state = redlockState
 	var start state
-	start.Observer = observe.New(observe.Setup{Clients: len(start.Client), Grants: redlockAttempts})
+	start.Observer = observe.New(observe.Setup{Clients: clients, Grants: int(attempts)})
 	m := gomodel.New("Redlock on three nodes", start)
-	m.Assumes(bounds(len(start.Client), redlockAttempts))
+	m.Assumes(bounds(clients, int(attempts)))
 	m.Assumes("without a fault, the work finishes within the lease")
 
-	for c := range start.Client {
-		addRedlockClient(m, c)
+	for c := range clients {
+		addRedlockClient(m, c, attempts)
 		for n := range nodes {
 			addRedlockRequests(m, c, n)
 		}
@@ -55,16 +56,18 @@ func Redlock() *gomodel.Model[redlockState] {
 
 	m.Invariant("no-stale-write", func(s state) bool { return !s.Observer.Stale() })
 	m.Recoverable("recoverable", func(s state) bool { // a client can always give up, so ask the nodes too
-		return s.Attempts == redlockAttempts && s.Client == start.Client && s.allGrant()
+		return s.Attempts == attempts && s.Client == start.Client && s.allGrant()
 	})
-	m.Invariant("mutual-exclusion", func(s state) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
-	m.Reachable("the last holder writes", func(s state) bool { return s.Observer.LastWriter(data) == redlockAttempts })
+	m.Invariant("mutual-exclusion", func(s state) bool {
+		return count(s.Client, func(c redlockClient) bool { return c.Phase.usesLock() }) <= 1
+	})
+	m.Reachable("the last holder writes", func(s state) bool { return s.Observer.LastWriter(data) == int(attempts) })
 	m.Reachable("the vote is split", func(s state) bool { return s.keysOf(0) > 0 && s.keysOf(1) > 0 })
 	return m
 }
 
 // addRedlockClient adds the steps and the faults of client c.
-func addRedlockClient(m *gomodel.Model[redlockState], c int) {
+func addRedlockClient(m *gomodel.Model[redlockState], c int, attempts uint8) {
 	type state = redlockState
 	name := clientName(c)
 	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
@@ -75,7 +78,7 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, func(s state) bool { return s.keysOf(c) >= majority })
 
 	m.Step(name, name+" starts an attempt",
-		func(s state) bool { return s.Client[c].Phase == idle && s.Attempts < redlockAttempts },
+		func(s state) bool { return s.Client[c].Phase == idle && s.Attempts < attempts },
 		func(s *state) {
 			s.Attempts++
 			s.Client[c] = redlockClient{Phase: acquiring, Value: s.Attempts}
@@ -87,36 +90,39 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 		},
 		func(s *state) {
 			s.Observer.Grant(c)
-			s.Client[c].Phase = working
+			s.Client[c].Phase, s.Client[c].Votes = working, 0
 		})
-	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase = releasing })
+	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase, s.Client[c].Votes = releasing, 0 })
 
-	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
-		s.Observer.Accept(s.Observer.Stamp(c), data)
-		s.Client[c].Phase = releasing
+	inFlight := func(s state) bool { return s.Sent[c] != write{} }
+	m.Step(name, name+" starts a write", func(s state) bool { return s.Client[c].Phase == working && !inFlight(s) }, func(s *state) {
+		me := &s.Client[c]
+		s.Sent[c] = write{Stamp: s.Observer.Stamp(c), Attempt: me.Value}
+		me.Phase = writing
 	})
-	delayed := func(s state) bool { return s.Delayed[c] != write{} }
-	m.Step(gomodel.Storage, "storage accepts "+name+"'s delayed write", delayed, func(s *state) {
-		s.Observer.Accept(s.Delayed[c].Stamp, data)
-		s.Delayed[c] = write{}
-		if s.Client[c].Phase == writing {
+	receive := func(s *state, w *write) {
+		s.Observer.Accept(w.Stamp, data)
+		if s.Client[c].Phase == writing && s.Client[c].Value == w.Attempt {
 			s.Client[c].Phase = releasing
 		}
-	})
+		*w = write{}
+	}
+	delayed := func(s state) bool { return s.Delayed[c] != write{} }
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s write", inFlight, func(s *state) { receive(s, &s.Sent[c]) })
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s delayed write", delayed, func(s *state) { receive(s, &s.Delayed[c]) })
 	m.Step(name, name+" finishes",
 		func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted == [nodes]bool{} }, reset)
 
-	running := func(s state) bool { return s.Client[c].Phase == acquiring || s.Client[c].Phase == working }
+	running := func(s state) bool { return s.Client[c].Phase != idle }
 	m.Fault("pause", name, name+" pauses until its keys expire", running, func(s *state) {
 		s.Client[c].Late = true
 		for n := range nodes {
 			s.deleteKey(c, n)
 		}
 	})
-	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return s.Client[c].Phase == working && !delayed(s) }, func(s *state) {
-		s.Delayed[c] = write{Stamp: s.Observer.Stamp(c)}
-		s.Client[c].Phase = writing
-		s.Client[c].Late = true
+	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return inFlight(s) && !delayed(s) }, func(s *state) {
+		s.Client[c].Late = s.Client[c].Late || s.Client[c].Phase == writing
+		s.Delayed[c], s.Sent[c] = s.Sent[c], write{}
 	})
 	m.Fault("crash", name, name+" crashes", running, reset)
 }
@@ -184,9 +190,9 @@ func (s redlockState) keysOf(client int) (n int) {
 // overdue reports whether a node has a key whose owner is late or gone.
 func (s redlockState) overdue(node int) bool {
 	for _, c := range s.Client {
-		if c.Value == s.Key[node] && !c.Late {
-			return false
+		if s.Key[node] != 0 && c.Value == s.Key[node] {
+			return c.Late
 		}
 	}
-	return s.Key[node] != 0
+	return s.Key[node] != 0 && !hasWrite(s.Sent, s.Key[node])
 }

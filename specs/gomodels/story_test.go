@@ -55,16 +55,8 @@ func TestDefaultResultsTellTheLibrarysStory(t *testing.T) {
 		"redlock": locktest.UnsafeModel(t, gomodels.Redlock()),
 		"zkqueue": locktest.UnsafeModel(t, gomodels.ZooKeeperQueue()),
 	} {
-		wantStory(t, inGo, headline+"All it takes is a client pause.", "A pauses", "B writes", "A writes, and storage accepts it [VIOLATION]")
+		wantStory(t, inGo, headline+"All it takes is a client pause.", "A pauses", "storage accepts B's write", "storage accepts A's write [VIOLATION]")
 		wantStory(t, locktest.Unsafe(t, protocol, verify.Faults("pause"), func(r *request.Request) { r.Headline = true }), headline+"The counterexample has a client pause.")
-
-		for _, step := range inGo.Violation().Trace.Steps {
-			for _, change := range step.Changes {
-				if *change.To == "writing" {
-					t.Errorf("%s: a write is held up without a delay, at %q", protocol, step.Say)
-				}
-			}
-		}
 	}
 }
 
@@ -72,7 +64,7 @@ func TestFencingSurvivesAPauseButNotAFailover(t *testing.T) {
 	wantStory(t, locktest.UnsafeModel(t, gomodels.TTLFencing(), verify.Faults("pause")),
 		"two clients can act as holder at once", "Even so, an old holder never overwrites a newer holder's data")
 	wantStory(t, locktest.UnsafeModel(t, gomodels.TTLFencing()),
-		"[fault: failover]", "B acquires the lock with token 1", "A writes with token 1, and storage accepts it [VIOLATION]")
+		"[fault: failover]", "B acquires the lock with token 1", "storage accepts A's write with token 1 [VIOLATION]")
 }
 
 func TestStepsOfDisabledFaultsGiveNoWarning(t *testing.T) {

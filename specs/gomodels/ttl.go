@@ -12,8 +12,9 @@ type ttlState struct {
 	Key      uint8 // the value of the Redis key, or 0 if there is none
 	Counter  uint8 // the last token that Redis issued
 	Highest  uint8 // the highest token that storage has accepted
-	Client   [2]ttlClient
-	Delayed  [2]write // by client
+	Client   [maxClients]ttlClient
+	Sent     [maxClients]write // by client
+	Delayed  [maxClients]write // likewise, those that the network holds up
 	Observer observe.Observer
 }
 
@@ -26,20 +27,20 @@ type ttlClient struct {
 
 // TTL is a lock on one Redis key. A client acquires it with SET NX PX, writes to
 // storage, and deletes the key if that still has the client's value.
-func TTL() *gomodel.Model[ttlState] { return ttl("TTL lock", false) }
+func TTL() *gomodel.Model[ttlState] { return ttl("TTL lock", 2, false) }
 
 // TTLFencing is [TTL] with a counter in Redis, which gives each holder a token.
 // Storage rejects a token below the highest that it has accepted.
-func TTLFencing() *gomodel.Model[ttlState] { return ttl("TTL lock with fencing", true) }
+func TTLFencing() *gomodel.Model[ttlState] { return ttl("TTL lock with fencing", 2, true) }
 
-func ttl(title string, fenced bool) *gomodel.Model[ttlState] {
+func ttl(title string, clients int, fenced bool) *gomodel.Model[ttlState] {
 	var start ttlState
-	start.Observer = observe.New(observe.Setup{Clients: len(start.Client), Grants: maxAttempts})
+	start.Observer = observe.New(observe.Setup{Clients: clients, Grants: maxAttempts})
 	m := gomodel.New(title, start)
-	m.Assumes(bounds(len(start.Client), maxAttempts))
+	m.Assumes(bounds(clients, maxAttempts))
 	m.Assumes("without a fault, the work finishes within the lease")
 
-	for c := range start.Client {
+	for c := range clients {
 		addTTLClient(m, c, fenced)
 	}
 	addRedis(m)
@@ -48,7 +49,9 @@ func ttl(title string, fenced bool) *gomodel.Model[ttlState] {
 	m.Recoverable("recoverable", func(s ttlState) bool { // every attempt can be granted and released
 		return s.Attempts == maxAttempts && s.Key == 0 && s.Client == start.Client
 	})
-	m.Invariant("mutual-exclusion", func(s ttlState) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
+	m.Invariant("mutual-exclusion", func(s ttlState) bool {
+		return count(s.Client, func(c ttlClient) bool { return c.Phase.usesLock() }) <= 1
+	})
 	m.Reachable("the last holder writes", func(s ttlState) bool { return s.Observer.LastWriter(data) == maxAttempts })
 	return m
 }
@@ -85,39 +88,36 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 		})
 	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after.Client[c].Token) })
 
-	newWrite := func(s state) write { return write{s.Client[c].Token, s.Observer.Stamp(c)} }
+	inFlight := func(s state) bool { return s.Sent[c] != write{} }
+	m.Step(name, name+" starts a write", func(s state) bool { return s.Client[c].Phase == working && !inFlight(s) }, func(s *state) {
+		me := &s.Client[c]
+		s.Sent[c] = write{Token: me.Token, Stamp: s.Observer.Stamp(c), Attempt: me.Value}
+		me.Phase = writing
+	})
+
 	accepts := func(s state, w write) bool { return !fenced || w.Token >= s.Highest }
-	receive := func(s *state, w write) {
-		if accepts(*s, w) {
+	receive := func(s *state, w *write) {
+		if accepts(*s, *w) {
 			s.Highest = w.Token
 			s.Observer.Accept(w.Stamp, data)
 		}
-	}
-	response := func(s state, w write) string {
-		if accepts(s, w) {
-			return "storage accepts "
-		}
-		return "storage rejects "
-	}
-	m.Step(name, name+" writes", in(working), func(s *state) {
-		receive(s, newWrite(*s))
-		s.Client[c].Phase = releasing
-	})
-	m.Says(func(before, _ state) string {
-		return name + " writes" + withToken(before.Client[c].Token) + ", and " + response(before, newWrite(before)) + "it"
-	})
-
-	delayed := func(s state) bool { return s.Delayed[c] != write{} }
-	m.Step(gomodel.Storage, name+"'s delayed write arrives", delayed, func(s *state) {
-		receive(s, s.Delayed[c])
-		s.Delayed[c] = write{}
-		if s.Client[c].Phase == writing {
+		if s.Client[c].Phase == writing && s.Client[c].Value == w.Attempt {
 			s.Client[c].Phase = releasing
 		}
-	})
-	m.Says(func(before, _ state) string {
-		return response(before, before.Delayed[c]) + name + "'s delayed write" + withToken(before.Delayed[c].Token)
-	})
+		*w = write{}
+	}
+	response := func(s state, w write, which string) string {
+		if accepts(s, w) {
+			return "storage accepts " + name + which + withToken(w.Token)
+		}
+		return "storage rejects " + name + which + withToken(w.Token)
+	}
+	m.Step(gomodel.Storage, name+"'s write arrives", inFlight, func(s *state) { receive(s, &s.Sent[c]) })
+	m.Says(func(before, _ state) string { return response(before, before.Sent[c], "'s write") })
+
+	delayed := func(s state) bool { return s.Delayed[c] != write{} }
+	m.Step(gomodel.Storage, name+"'s delayed write arrives", delayed, func(s *state) { receive(s, &s.Delayed[c]) })
+	m.Says(func(before, _ state) string { return response(before, before.Delayed[c], "'s delayed write") })
 
 	m.Step(name, name+"'s write times out", in(unanswered), func(s *state) { s.Client[c].Phase = releasing })
 	m.Step(name, name+" releases the lock", in(releasing), func(s *state) {
@@ -127,16 +127,14 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 		reset(s)
 	})
 
-	m.Fault("pause", name, name+" pauses until its lease expires",
-		func(s state) bool { return s.Client[c].Phase == working && owns(s) },
-		func(s *state) { s.Key = 0 })
-	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return s.Client[c].Phase == working && !delayed(s) }, func(s *state) {
-		s.Delayed[c] = newWrite(*s)
-		s.Client[c].Phase = writing
-		s.Client[c].Late = true
+	m.Fault("pause", name, name+" pauses until its lease expires", owns, func(s *state) { s.Key = 0 })
+	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return inFlight(s) && !delayed(s) }, func(s *state) {
+		s.Client[c].Late = s.Client[c].Late || s.Client[c].Phase == writing
+		s.Delayed[c], s.Sent[c] = s.Sent[c], write{}
 	})
-	m.Fault("crash", name, name+" crashes", in(working), reset)
-	m.Fault("loss", name, name+"'s write is lost", in(working), func(s *state) {
+	m.Fault("crash", name, name+" crashes", func(s state) bool { return s.Client[c].Phase != idle }, reset)
+	m.Fault("loss", name, name+"'s write is lost", func(s state) bool { return s.Client[c].Phase == writing && inFlight(s) }, func(s *state) {
+		s.Sent[c] = write{}
 		s.Client[c].Phase = unanswered
 		s.Client[c].Late = true
 	})
@@ -165,9 +163,9 @@ func addRedis(m *gomodel.Model[ttlState]) {
 // overdue reports whether the key exists and its owner is late or gone.
 func (s ttlState) overdue() bool {
 	for _, c := range s.Client {
-		if c.Value == s.Key && !c.Late {
-			return false
+		if s.Key != 0 && c.Value == s.Key {
+			return c.Late
 		}
 	}
-	return s.Key != 0
+	return s.Key != 0 && !hasWrite(s.Sent, s.Key)
 }

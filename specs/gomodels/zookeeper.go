@@ -2,7 +2,6 @@ package gomodels
 
 import (
 	"fmt"
-	"slices"
 
 	"lockcheck/model/gomodel"
 	"lockcheck/model/gomodel/observe"
@@ -11,7 +10,8 @@ import (
 type queueState struct {
 	Sequence uint8                 // the number of the last znode; they count from 1
 	Exists   [maxAttempts + 1]bool // by number
-	Client   [3]queueClient
+	Client   [maxClients]queueClient
+	Sent     [maxClients]write // by client
 	Observer observe.Observer
 }
 
@@ -23,22 +23,23 @@ type queueClient struct {
 
 // ZooKeeperQueue is ZooKeeper's lock recipe. Each client creates an ephemeral, sequential
 // znode. The lowest holds the lock, and every other client watches the znode before its own.
-func ZooKeeperQueue() *gomodel.Model[queueState] {
+func ZooKeeperQueue() *gomodel.Model[queueState] { return queue(3) }
+
+func queue(clients int) *gomodel.Model[queueState] {
 	type state = queueState
 	var start state
-	start.Observer = observe.New(observe.Setup{Clients: len(start.Client), Grants: maxAttempts})
+	start.Observer = observe.New(observe.Setup{Clients: clients, Grants: maxAttempts})
 	m := gomodel.New("ZooKeeper queue", start)
-	m.Assumes(bounds(len(start.Client), maxAttempts))
+	m.Assumes(bounds(clients, maxAttempts))
 	m.Assumes("ZooKeeper acts as one server that loses no data")
 
 	for z := uint8(1); z <= maxAttempts; z++ {
-		pings := func(c queueClient) bool { return c.Znode == z && !c.Late }
 		m.Step(gomodel.Service, fmt.Sprintf("the session of znode %d expires", z),
-			func(s state) bool { return s.Exists[z] && !slices.ContainsFunc(s.Client[:], pings) },
+			func(s state) bool { return s.overdue(z) },
 			func(s *state) { s.Exists[z] = false })
 	}
 
-	for c := range start.Client {
+	for c := range clients {
 		addQueueClient(m, c)
 	}
 
@@ -46,9 +47,13 @@ func ZooKeeperQueue() *gomodel.Model[queueState] {
 	m.Recoverable("recoverable", func(s state) bool { // every attempt can be made and finished
 		return s.Sequence == maxAttempts && s.Exists == start.Exists && s.Client == start.Client
 	})
-	m.Invariant("mutual-exclusion", func(s state) bool { return s.count(working) <= 1 })
+	m.Invariant("mutual-exclusion", func(s state) bool {
+		return count(s.Client, func(c queueClient) bool { return c.Phase.usesLock() }) <= 1
+	})
 	m.Reachable("the last holder writes", func(s state) bool { return s.Observer.LastWriter(data) == maxAttempts })
-	m.Reachable("two clients wait", func(s state) bool { return s.count(waiting) == 2 })
+	m.Reachable("two clients wait", func(s state) bool { // or the only rival does
+		return count(s.Client, func(c queueClient) bool { return c.Phase == waiting }) == min(2, clients-1)
+	})
 	return m
 }
 
@@ -63,7 +68,7 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 		s.Client[c] = queueClient{}
 		s.Observer.End(c)
 	}
-	m.Client(name, in(working), lowest)
+	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, lowest)
 
 	m.Step(name, name+" creates its znode",
 		func(s state) bool { return s.Client[c].Phase == idle && s.Sequence < maxAttempts },
@@ -103,9 +108,19 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 			s.Client[c].Phase = acquiring
 			s.Client[c].Watch = 0
 		})
-	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
-		s.Observer.Accept(s.Observer.Stamp(c), data)
-		s.Client[c].Phase = releasing
+
+	inFlight := func(s state) bool { return s.Sent[c] != write{} }
+	m.Step(name, name+" starts a write", func(s state) bool { return s.Client[c].Phase == working && !inFlight(s) }, func(s *state) {
+		me := &s.Client[c]
+		s.Sent[c] = write{Stamp: s.Observer.Stamp(c), Attempt: me.Znode}
+		me.Phase = writing
+	})
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s write", inFlight, func(s *state) {
+		s.Observer.Accept(s.Sent[c].Stamp, data)
+		s.Sent[c] = write{}
+		if s.Client[c].Phase == writing {
+			s.Client[c].Phase = releasing
+		}
 	})
 	m.Step(name, name+" deletes its znode", in(releasing), func(s *state) {
 		s.Exists[s.Client[c].Znode] = false
@@ -117,7 +132,17 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 	m.Fault("delay", name, name+"'s pings are delayed", queued, missPings)
 	m.Fault("loss", name, name+"'s pings are lost", queued, missPings)
 	m.Fault("partition", name, name+" is cut off from ZooKeeper", queued, missPings)
-	m.Fault("crash", name, name+" crashes", queued, reset)
+	m.Fault("crash", name, name+" crashes", func(s state) bool { return s.Client[c].Phase != idle }, reset)
+}
+
+// overdue reports whether a znode exists and its owner is late or gone.
+func (s queueState) overdue(znode uint8) bool {
+	for _, c := range s.Client {
+		if c.Znode == znode {
+			return s.Exists[znode] && c.Late
+		}
+	}
+	return s.Exists[znode] && !hasWrite(s.Sent, znode)
 }
 
 // predecessor returns the highest znode below a client's, or 0.
@@ -128,13 +153,4 @@ func (s queueState) predecessor(client int) (found uint8) {
 		}
 	}
 	return found
-}
-
-func (s queueState) count(p phase) (n int) {
-	for _, c := range s.Client {
-		if c.Phase == p {
-			n++
-		}
-	}
-	return n
 }

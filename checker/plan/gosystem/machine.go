@@ -15,8 +15,9 @@ type machine struct {
 	// The successors of that state, before they are packed. Each step has room for one.
 	successors []uint64
 	rules      []uint32
-	taken      int // how many there are so far
-	running    int // the step whose guard or effect was called last
+	taken      int  // how many there are so far
+	running    int  // the step whose guard or effect was called last
+	noFaults   bool // the caller wants neither faults nor optional steps
 
 	moved []bool // by rule: this machine has set the step's flag
 
@@ -95,7 +96,7 @@ func (m *machine) Expand(packed []uint64, out *model.Successors) {
 // runSteps fills m.successors, and returns their rules. It adds a failure to out for each step that
 // writes without the lock. If a step panics, it adds one too, and returns no rules.
 func (m *machine) runSteps(state []uint64, out *model.Successors) (rules []uint32) {
-	m.taken = 0
+	m.taken, m.noFaults = 0, out.NoFaults
 	for first := 0; ; first = m.running + 1 {
 		switch m.runStepsFrom(first, state, out) {
 		case finished:

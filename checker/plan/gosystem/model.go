@@ -179,7 +179,8 @@ func (f *functionsOf[S]) runSteps(m *machine, first int, state []uint64) {
 	for i := first; i < len(steps); i++ {
 		st := steps[i]
 		m.running = i
-		if st.off || !typed[i].guard(current) || st.spent(state) {
+		isUnwanted := m.noFaults && (st.fault != "" || st.optional)
+		if st.off || isUnwanted || !typed[i].guard(current) || st.spent(state) {
 			continue
 		}
 		next := m.successors[m.taken*len(state):][:len(state)]

@@ -43,12 +43,16 @@ func (c *scalar) withHeadroom(r valueRange) valueRange {
 	return valueRange{r.low, min(r.high, c.fullRange().high-margin) + margin}
 }
 
-// include extends each scalar's range to its value in a plain state.
-func include(ranges []valueRange, scalars []scalar, plain []uint64) {
+// include extends each scalar's range to its value in a plain state, and reports whether one has grown.
+func include(ranges []valueRange, scalars []scalar, plain []uint64) (grown bool) {
 	for i := range scalars {
 		value := scalars[i].value(plain)
-		ranges[i] = ranges[i].union(valueRange{value, value})
+		if value < ranges[i].low || value > ranges[i].high {
+			ranges[i] = ranges[i].union(valueRange{value, value})
+			grown = true
+		}
 	}
+	return grown
 }
 
 // guessRanges returns the values that the scalars take in the start states and on random walks,
@@ -67,7 +71,7 @@ func (s *System) guessRanges(scalars []scalar) []valueRange {
 	for _, start := range starts {
 		include(ranges, scalars, start)
 	}
-	s.walk(starts, func(plain []uint64) { include(ranges, scalars, plain) })
+	s.walk(starts, func(plain []uint64) bool { return include(ranges, scalars, plain) })
 	for i := range scalars {
 		ranges[i] = scalars[i].withHeadroom(ranges[i])
 	}
@@ -76,14 +80,16 @@ func (s *System) guessRanges(scalars []scalar) []valueRange {
 
 // walk calls visit with the states of seeded random walks. They are longer than those of
 // [System.sample], and keep no state. A panic is ignored, because it may lie beyond the limits of the search.
-func (s *System) walk(starts [][]uint64, visit func(plain []uint64)) {
-	const maxMoves, maxGuards, walkLength = 10_000, 200_000, 500
+// The walks end early once visit has seen nothing new in several of them.
+func (s *System) walk(starts [][]uint64, visit func(plain []uint64) (isNew bool)) {
+	const maxMoves, maxGuards, walkLength, patience = 10_000, 200_000, 500, 1_500
 	defer func() { _ = recover() }()
 
 	random := rand.New(rand.NewPCG(0, 0))
 	state := make([]uint64, s.words)
 	var enabled []*step
-	for move := range min(maxMoves, maxGuards/len(s.steps)) {
+	lastNew := 0
+	for move := 0; move < min(maxMoves, maxGuards/len(s.steps), lastNew+patience); move++ {
 		if len(enabled) == 0 || move%walkLength == 0 {
 			copy(state, starts[random.IntN(len(starts))])
 		}
@@ -96,7 +102,9 @@ func (s *System) walk(starts [][]uint64, visit func(plain []uint64)) {
 		}
 		if len(enabled) > 0 {
 			enabled[random.IntN(len(enabled))].apply(state)
-			visit(state)
+			if visit(state) {
+				lastNew = move
+			}
 		}
 	}
 }

@@ -14,8 +14,8 @@ import (
 // A visit is what the user's functions returned for one state.
 type visit struct {
 	state      []uint64
-	successors map[int]uint64 // the fingerprints, by enabled step
-	values     []bool         // by condition
+	successors []uint64 // the fingerprints, by step
+	values     []bool   // by condition
 }
 
 // fingerprint stands for a state, which may take a kilobyte. It is 0 only for nil.
@@ -38,7 +38,7 @@ func (s *System) sample() (visits []visit) {
 		if len(choices) == 0 || len(visits)%walkLength == 0 {
 			choices = starts
 		}
-		v := visit{state: choices[random.IntN(len(choices))], successors: map[int]uint64{}}
+		v := visit{state: choices[random.IntN(len(choices))], successors: make([]uint64, len(s.steps))}
 
 		for _, c := range s.conditions {
 			v.values = append(v.values, s.test(c.label, c.holds, v.state))
@@ -84,7 +84,8 @@ func (s *System) revisit(sample []visit) error {
 
 	random := rand.New(rand.NewPCG(1, 1))
 	for _, i := range random.Perm(len(sample)) {
-		if err := s.repeat(sample[i], random.Perm(len(s.steps))); err != nil {
+		random.Shuffle(len(steps), func(a, b int) { steps[a], steps[b] = steps[b], steps[a] })
+		if err := s.repeat(sample[i], steps); err != nil {
 			return err
 		}
 	}
