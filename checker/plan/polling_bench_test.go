@@ -48,6 +48,7 @@ func retrying() string {
 func standingBy(delay string) string {
 	model := edited(withDuration(specs.HeartbeatStarter, `POLL 1s "time between attempts"`),
 		"enum { idle,", "enum { idle, polling,",
+		"case idle:", "case idle, polling:",
 		`delay [0, inf) restarts "Expire"(c)`, `delay [POLL, POLL] while phase[c] = polling restarts "Expire"(c)`,
 		"runs(c, idle) & isundefined(holder)", "runs(c, polling) & isundefined(holder)")
 	return withRules(model, `

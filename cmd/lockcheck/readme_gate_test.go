@@ -52,7 +52,7 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"a paused lease never expires", []string{"(paused[c] | ", "("}, 3, 1},
 		{"a pause never ends", []string{"    paused[c] ==>", "    false ==>"}, 3, 1},
 		{"a fenced read records no token", []string{"if READS = fenced then newest := token[c]; end;", ""}, 1, 1},
-		{"the lock gets stuck", []string{starterRelease + starterAssert, "reset(c);", " | !believes(c) & !in_flight(c))", ")"}, 0, 1},
+		{"the lock gets stuck", []string{"if holds(c) then undefine holder; end;", "", ` assert "release-frees" !holds(c);`, "", " | !needs_lease(c) & !in_flight(c))", ")"}, 0, 1},
 		{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, 0, 1},
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
 		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 1, 1},
@@ -70,6 +70,16 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 			}
 		})
 	}
+}
+
+// printedCommand returns the arguments of the first line of output that runs a command.
+func printedCommand(t *testing.T, output, command string) string {
+	t.Helper()
+	line := regexp.MustCompile(`(?m)^lockcheck (` + command + ` .*)$`).FindStringSubmatch(output)
+	if line == nil {
+		t.Fatalf("no line runs %s:\n%s", command, output)
+	}
+	return line[1]
 }
 
 func TestReadmeGatesAConfigFile(t *testing.T) {

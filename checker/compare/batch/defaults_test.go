@@ -84,7 +84,7 @@ func TestEveryExpectationCoversFencedReads(t *testing.T) {
 
 func TestLesserHarmDoesNotHideAMistakeInTheModel(t *testing.T) {
 	const (
-		expiresAfterCrash = " | !believes(c) & !in_flight(c))"
+		expiresAfterCrash = " | !needs_lease(c) & !in_flight(c))"
 		sends             = "send(c); phase[c] := writing;"
 		checksAndWrites   = "if holds(c) then newest := token[c]; note_accept(stamp_of(c), data); end; phase[c] := done;"
 	)

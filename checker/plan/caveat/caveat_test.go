@@ -144,13 +144,13 @@ func TestFixFitsHowTheTimerIsWritten(t *testing.T) {
 }
 
 func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
-	m := edited(specs.HeartbeatStarter, "working, ready,", "working, dead, ready,", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
-		"at = ready", "at = ready | at = dead", "renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
+	m := edited(specs.HeartbeatStarter, "idle, working,", "idle, dead, working,", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
+		"case working,", "case dead, working,", "renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
 	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more", "call note_stop")
 }
 
 func TestClientThatHasNotStoppedInTheLockIsNoFalseAlarm(t *testing.T) {
-	crashed := edited(specs.HeartbeatStarter, "(believes(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)")
+	crashed := edited(specs.HeartbeatStarter, "has_stopped_renewing(c)", "believes(c) & !renews(c)")
 	says(t, crashed, "faults=crash", "(unsafe)", "!false alarm")
 
 	failing := edited(specs.Starter, "    respond(c);", "    assert newest = 0; respond(c);")

@@ -291,7 +291,10 @@ func (c check) deadEnd(x pitfall.DeadEnd) report.Caveat {
 	problem := fmt.Sprintf("This may be a false alarm: after %s a client does nothing more, but still counts as using the lock, so %s never fires.",
 		c.locate(x.Step), c.locate(x.Expiry))
 	fix := fmt.Sprintf("If it has stopped there, exclude that phase in %s (%s).", x.Believes.Name, c.line(x.Believes.Start))
-	if c.procedure(noteStop) != nil {
+	switch {
+	case x.Starting:
+		fix = "If it does not know of its grant there and asks again, call " + noteRequest + "."
+	case c.procedure(noteStop) != nil:
 		fix = "If it stops there on purpose, call " + noteStop + "."
 	}
 	return located(report.Caveat{Kind: report.CaveatApproximate, Text: problem + " " + fix}, x.Step, fix)

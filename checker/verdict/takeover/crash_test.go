@@ -59,7 +59,7 @@ func reserves(lasts string) edit {
 
 // releasesInTwo leaves a mark between the two requests of a release, which the service clears after some time.
 func releasesInTwo(clears string) edit {
-	return slices.Concat(phaseOfJob("unmarking"), variables("marked: boolean;", "marked := false;"),
+	return slices.Concat(phases("unmarking"), variables("marked: boolean;", "marked := false;"),
 		acquiresIf("runs(c, idle) & isundefined(holder) & !marked"), onRelease("marked := true; note_expiry(c); phase[c] := unmarking; return;"),
 		rules(`rule "Unmark"  --! line C6 delay [0, 1s]
 			runs(c, unmarking) ==> begin marked := false; reset(c); end;`),
@@ -69,7 +69,7 @@ func releasesInTwo(clears string) edit {
 
 // learnsWithin lets a waiter hear of its grant some time later. Its heartbeats begin with the grant.
 func learnsWithin(time string) edit {
-	return slices.Concat(phaseOfJob("granted"), edit{"phase[c] := working;", "phase[c] := granted;", "begin return believes(c);", "begin return in_job(c);"},
+	return slices.Concat(phases("granted"), edit{"phase[c] := working;", "phase[c] := granted;", "begin return believes(c);", "begin return in_job(c);"},
 		rules(`rule "Learn"  --! line C6 delay [0, `+time+`]
 			runs(c, granted) ==> begin phase[c] := working; end;`))
 }
@@ -86,7 +86,7 @@ func keepsAlive(label, condition string) edit {
 // beatTravels lets a heartbeat be on its way for 2s.
 func beatTravels(label string) edit {
 	return slices.Concat(variables("beat: array [client] of boolean;", "clear beat;"),
-		edit{`while renews(c) restarts "Expire"(c)`, "while renews(c)", "!paused[c] ==> begin end;", "!paused[c] ==> begin beat[c] := true; end;"},
+		edit{`while renews(c) restarts "Expire"(c)`, "while renews(c)", "renewed[c] := is_starting(c);", "beat[c] := true;"},
 		rules(`rule "Extend"  --! `+label+` delay [0, 2s] restarts "Expire"(c)
 			beat[c] ==> begin beat[c] := false; end;`))
 }

@@ -18,12 +18,7 @@ import (
 // that one edit can have each of them once.
 type edit = []string
 
-func phases(names string) edit { return edit{"idle, working,", "idle, " + names + ", working,"} }
-
-// phaseOfJob adds a phase in which a client has its grant, but does not act as the holder.
-func phaseOfJob(name string) edit {
-	return append(phases(name), "at = done", "at = done | at = "+name)
-}
+func phases(names string) edit { return plantest.BeforeWork(names) }
 
 func variables(declarations, start string) edit {
 	return edit{"  paused: array", declarations + "\n  paused: array", "clear sent;", "clear sent; " + start}
@@ -94,9 +89,9 @@ func watches(more string) edit {
 		onGrant("for d: client do if holds(d) then note_expiry(d); end; end; clear view;"),
 		edit{
 			` restarts "Expire"(c)`, "",
-			"!paused[c] ==> begin end;", "!paused[c] ==> begin if holds(c) then clear view; end; end;",
+			"renewed[c] := is_starting(c);", "if holds(c) then clear view; end;",
 			"[TTL - SKEW, TTL + SKEW]", "[TTL, TTL]",
-			"holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", "view[c] = current",
+			"holds(c) & (TIMED | paused[c] | has_stopped_renewing(c))", "view[c] = current",
 		}, onExpiry("view[c] := unchanged;"),
 		rules(`rule "Look"  --! delay [0, 2s]
 			runs(c, idle) & !isundefined(holder) & view[c] = outdated ==> begin view[c] := current; end;
@@ -105,7 +100,7 @@ func watches(more string) edit {
 
 // handsOver grants the row to a waiter, which notices that if a condition holds.
 func handsOver(notices, annotation string) edit {
-	return slices.Concat(phaseOfJob("waiting"), variables("woken: array [client] of boolean;", "clear woken;"), onReset("woken[c] := false;"),
+	return slices.Concat(phases("waiting"), variables("woken: array [client] of boolean;", "clear woken;"), onReset("woken[c] := false;"),
 		edit{
 			"begin return believes(c);", "begin return in_job(c);",
 			"then undefine holder; end;", "then undefine holder; for d: client do woken[d] := phase[d] = waiting; end; end;",

@@ -26,6 +26,7 @@ func TestSlowestTakeover(t *testing.T) {
 	withoutRole := []string{"role acquire ", ""}
 	grantByReply := append([]string{
 		"idle, working,", "idle, granted, working,",
+		"case idle:", "case idle, granted:",
 		"phase[c] := working;\n    note_grant(c);", "phase[c] := granted;",
 		"begin return believes(c);", "begin return believes(c) | phase[c] = granted;",
 	}, plantest.WithRules(`rule "Reply"  --! delay [0, inf)

@@ -35,7 +35,7 @@ func TestCrashThatLeavesTheLockStuck(t *testing.T) {
 		"phase[c] = at &", "phase[c] = at & !dead[c] &",
 		"!paused[c] ==> begin reset(c);", "!paused[c] ==> begin reset(c); dead[c] := true;",
 	}
-	expiresOnlyInTime := []string{" | (believes(c) ? !renews(c) : !in_flight(c))", ""}
+	expiresOnlyInTime := []string{" | has_stopped_renewing(c)", ""}
 	polls := []string{`  rule "Write"`, `rule "Poll"  --! delay [1s, 1s]
 		runs(c, idle) & !isundefined(holder) ==> begin end;
 		rule "Write"`}

@@ -28,12 +28,15 @@ func WithRules(rules string) []string {
 	return []string{`  rule "Release"`, rules + "\n" + `  rule "Release"`}
 }
 
+// BeforeWork returns the pairs for [Heartbeat] that add phases before the work, separated by commas.
+func BeforeWork(phases string) []string {
+	return []string{"idle, working,", "idle, " + phases + ", working,", "case idle:", "case idle, " + phases + ":"}
+}
+
 // ExpirySetLater returns the pairs for [Heartbeat] with which a second request sets the expiry, as with
 // SETNX and EXPIRE. A crash between the two leaves a row that never expires.
 func ExpirySetLater() []string {
-	return []string{
-		"idle, working,", "idle, inserted, working,",
-		"at = done", "at = done | at = inserted",
+	return append(BeforeWork("inserted"),
 		"  version: token_t; ", "  expires: boolean;\n  version: token_t; ",
 		"undefine holder; version := 0;", "undefine holder; expires := false; version := 0;",
 		"phase[c] := working;", "phase[c] := inserted; expires := false;",
@@ -41,7 +44,7 @@ func ExpirySetLater() []string {
 		`  rule "Work"`, `rule "SetExpiry"  --! delay [0, 1s] restarts "Expire"(c)
 			runs(c, inserted) ==> begin expires := true; phase[c] := working; end;
 			rule "Work"`,
-	}
+	)
 }
 
 // WaitersSteal returns the pairs for [Heartbeat] with which the expiry only marks the row as lapsed, and a
@@ -65,8 +68,7 @@ func ExpiryOnlyMarks() []string {
 // MissedExpiry returns the heartbeat starter with waiters that sleep until a release, and an expiry with the
 // given condition that wakes nobody. A release comes at once, so in time the row only expires after a pause of 18s.
 func MissedExpiry(expires string) *plan.Target {
-	return Heartbeat(
-		"idle, working,", "idle, sleeping, working,",
+	return Heartbeat(append(BeforeWork("sleeping"),
 		`  rule "Work"`, `rule "Sleep"  --! delay [0, inf)
 			runs(c, idle) & !isundefined(holder) & !holds(c) ==> begin phase[c] := sleeping; note_request(c); end;
 			rule "Work"`,
@@ -75,6 +77,6 @@ func MissedExpiry(expires string) *plan.Target {
 			for d: client do if phase[d] = sleeping then phase[d] := idle; end; end;
 		end;`,
 		"line C5 delay [0, inf)", "line C5 delay [0, 0]",
-		"(TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", expires,
-	)
+		"(TIMED | paused[c] | has_stopped_renewing(c))", expires,
+	)...)
 }

@@ -102,6 +102,40 @@ func BenchmarkAdviceCost(b *testing.B) {
 	}
 }
 
+// BenchmarkStarters measures the checks of each Murphi starter, and their ratio to those of -base on
+// the starter that it writes. A change to a starter should keep that within 1.5 times the last release.
+func BenchmarkStarters(b *testing.B) {
+	binary := binaryToMeasure(b)
+	for _, c := range []struct{ from, check string }{
+		{"", ""}, {"", "--fencing"}, {"", "--fencing --workload rmw --reads fenced"},
+		{"heartbeat", ""}, {"heartbeat", "--fencing"}, {"heartbeat", "--pause 17s"},
+		{"ttl", ""}, {"ttl", "--fencing"},
+		{"redlock", ""}, {"redlock", "--faults crash"},
+		{"zkqueue", ""}, {"zkqueue", "--fencing"},
+	} {
+		b.Run(cmp.Or(c.from, "default")+" "+c.check, func(b *testing.B) {
+			checkOf := func(binary string) command {
+				file := filepath.Join(b.TempDir(), "mine.murphi")
+				if out, err := exec.CommandContext(b.Context(), binary, "init", "--model", file, "--from="+c.from).CombinedOutput(); err != nil {
+					b.Fatalf("%v: %s", err, out)
+				}
+				return command{args: "check " + file + " " + c.check, status: anyVerdict}
+			}
+			other := cmp.Or(*base, binary)
+			ownCheck, otherCheck := checkOf(binary), checkOf(other)
+
+			var ours, theirs time.Duration
+			for b.Loop() {
+				ours += ownCheck.measure(b, binary)
+				theirs += otherCheck.measure(b, other)
+			}
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(ours.Seconds()/float64(b.N), "cpu-s/op")
+			b.ReportMetric(ours.Seconds()/theirs.Seconds(), "ratio")
+		})
+	}
+}
+
 // BenchmarkAnyClients measures requests for any number of clients, and their ratio to the nearest
 // request without that. The binary of -base, if any, answers the latter.
 func BenchmarkAnyClients(b *testing.B) {

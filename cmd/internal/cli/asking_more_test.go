@@ -15,7 +15,7 @@ import (
 
 // wakesLastWaiter makes the starter remember only the last client that waits, so a third one sleeps for good.
 var wakesLastWaiter = [][2]string{
-	{"idle, working", "idle, asleep, working"},
+	listsBeforeWork("asleep"), declares("asleep"),
 	{"  newest: token_t; ", "  last: client;  --! owner service\n  newest: token_t; "},
 	{"undefine holder; version := 0;", "undefine holder; undefine last; version := 0;"},
 	{"procedure reset(", `procedure wake();
@@ -41,7 +41,7 @@ var keepsFirstHolder = [][2]string{
 
 // pollsInLine gives the heartbeat starter a correct queue, whose waiters poll.
 var pollsInLine = [][2]string{
-	{"idle, working", "idle, waiting, working"},
+	listsBeforeWork("waiting"), declares("waiting"),
 	{"  newest: token_t; ", "  next: client;  --! owner service\n  newest: token_t; "},
 	{"undefine holder; version := 0;", "undefine holder; undefine next; version := 0;"},
 	{"procedure reset(", "function is_next(c: client): boolean; begin return isundefined(next) | next = c; end;\nprocedure reset("},

@@ -162,7 +162,7 @@ func (a *app) runInitModel(o *initOptions) error {
 	file := phrase.Shell(o.model)
 	next := fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.Remark, phrase.Quote(o.model), first.Command, file, first.Flags)
 	if first.Gate != "" {
-		next += fmt.Sprintf("\nOnce a check is SAFE, gate it in CI. Replace --fencing with that check's flags:\nlockcheck init %s%s", file, first.Gate)
+		next += fmt.Sprintf("\nOnce a check is SAFE, gate it in CI. Replace %s with that check's flags:\nlockcheck init %s,zkqueue %[1]s", first.Gate, file)
 	}
 	return a.writeStarter(to, first.Text, next)
 }

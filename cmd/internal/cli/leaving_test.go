@@ -15,7 +15,7 @@ import (
 // sleeper gives the starter a waiter that sleeps until wake() is called. It has no missed wake-up,
 // because it goes to sleep in the step that finds the row taken.
 var sleeper = [][2]string{
-	{"idle, working", "idle, asleep, owing, resting, working"},
+	listsBeforeWork("asleep, owing, resting"), declares("asleep, owing, resting"),
 	{"procedure reset(", "procedure wake(); begin for d: client do if phase[d] = asleep then phase[d] := idle; end; end; end; procedure reset("},
 	{"note_expiry(c);", "note_expiry(c); wake();"},
 	{`  rule "Work"`, `rule "Sleep" runs(c, idle) & !isundefined(holder) ==> begin phase[c] := asleep; note_request(c); end;
@@ -45,7 +45,7 @@ var leavesEarly = [][2]string{
 // sessionLock lets the starter's holder acquire again, and keep its lock for as long as its session lives.
 var sessionLock = [][2]string{
 	{"isundefined(holder) & version < TOP", "(isundefined(holder) | holds(c)) & version < TOP"},
-	{" | !believes(c) & !in_flight(c)) ==>", ") ==>"},
+	{" | !needs_lease(c) & !in_flight(c)) ==>", ") ==>"},
 }
 
 const leavingHint = "If a real client always goes on from that phase, correct the model."
@@ -62,7 +62,7 @@ func TestNextJobHidesNoStuckLock(t *testing.T) {
 			runs(c, idle) & isundefined(holder) ==> begin holder := c; note_grant(c); end;`),
 		), "recoverable"},
 		{"a duplicate request is granted to a client that rests", slices.Concat([][2]string{
-			{"idle, working", "idle, resting, working"}, restsAfterRelease, acquiresFromRest,
+			listsBeforeWork("resting"), declares("resting"), restsAfterRelease, acquiresFromRest,
 			{"  paused: ", "asked: array [client] of boolean;\n paused: "},
 			{"note_start();", "clear asked; note_start();"},
 		}, sessionLock, [][2]string{withRules(`rule "Duplicate" --! optional
@@ -70,7 +70,7 @@ func TestNextJobHidesNoStuckLock(t *testing.T) {
 			rule "GrantLate" asked[c] & !waits_or_works(c) & isundefined(holder) ==> begin asked[c] := false; holder := c; note_grant(c); end;`),
 		}), "no-run-time-error"},
 		{"a client retries after a timeout", [][2]string{
-			{"idle, working", "idle, waiting, resting, working"},
+			listsBeforeWork("waiting, resting"), declares("waiting, resting"),
 			{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, waiting) | runs(c, resting)) & isundefined(holder)"},
 			withRules(`rule "Wait" runs(c, idle) & !isundefined(holder) ==> begin phase[c] := waiting; note_request(c); end;
 				rule "Timeout" runs(c, waiting) ==> begin reset(c); phase[c] := resting; end;`),
@@ -96,7 +96,7 @@ func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	latch := func(report string) [][2]string {
 		return [][2]string{
-			{"idle, working", "idle, latched, working"},
+			listsBeforeWork("latched"), declares("latched"),
 			{"runs(c, idle) & isundefined(holder)", "runs(c, latched) & isundefined(holder)"},
 			withRules(`rule "Latch" runs(c, idle) & forall d: client do phase[d] != latched end ==> begin phase[c] := latched; ` + report + ` end;`),
 		}
@@ -104,7 +104,7 @@ func TestResultSaysHowToKeepAClientFromLeavingTooSoon(t *testing.T) {
 	release := func(first, second string) [][2]string {
 		return append(slices.Clone(sleeper),
 			[2]string{"end;\n    reset(c);", "end; " + first + " phase[c] := owing;"},
-			[2]string{"at = done", "at = done | at = owing"},
+			[2]string{"asleep, owing, resting: return", "asleep, resting: return"}, [2]string{"case done:", "case done, owing:"},
 			withRules(`rule "Publish" runs(c, owing) ==> begin wake(); `+second+` end;`))
 	}
 	marksThenDeletes := func(first, phase string) [][2]string {
@@ -162,7 +162,7 @@ func TestClientThatHasLeftTakesNoStepInAnyShortModel(t *testing.T) {
 	const staysThere = "forall c: client do has_left(c) -> phase[c] = left_in[c] end"
 	for _, file := range effort.FewerRows(t, clitest.StarterFiles[:1], clitest.StarterFiles) {
 		rests := editedFile(t, file,
-			[2]string{"enum { idle, ", "enum { idle, resting, "},
+			listsBeforeWork("resting"), declares("resting"),
 			[2]string{"  phase: array", "left_in: array [client] of phase_t;\n  phase: array"},
 			[2]string{"note_start();", "clear left_in; note_start();"},
 			[2]string{"note_leave(c);", "note_leave(c); left_in[c] := phase[c];"},
@@ -246,7 +246,7 @@ func TestEveryShortModelLetsAClientAcquireFromAnotherPhase(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for _, file := range clitest.StarterFiles {
 		rests := editedFile(t, file,
-			[2]string{"enum { idle, ", "enum { idle, resting, "},
+			listsBeforeWork("resting"), declares("resting"),
 			[2]string{"    runs(c, idle) ", "    runs(c, resting) "},
 			withRules(`rule "Rest" runs(c, idle) ==> begin phase[c] := resting; end;`))
 		clitest.ExpectViolation(t, []string{rests, "--faults", "none"}, "")
@@ -256,7 +256,7 @@ func TestEveryShortModelLetsAClientAcquireFromAnotherPhase(t *testing.T) {
 func TestCrashDoesNotMoveADepartedClientToItsRestingPhase(t *testing.T) {
 	for _, file := range clitest.StarterFiles[:2] {
 		rests := editedFile(t, file,
-			[2]string{"enum { idle, ", "enum { idle, resting, "},
+			listsBeforeWork("resting"), declares("resting"),
 			[2]string{"begin phase[c] := idle;", "begin phase[c] := resting;"},
 			[2]string{"    runs(c, idle) ", "    (runs(c, idle) | runs(c, resting)) "})
 		clitest.ExpectViolation(t, []string{rests, "--fencing", "--faults", "crash"}, "")
@@ -302,7 +302,7 @@ func TestModelThatCannotFindAMissedWakeUpSaysSo(t *testing.T) {
 		edits      [][2]string
 		want       string
 	}{
-		{"an old copy with a waiter", released, missedWakeUp, neverLeaves},
+		{"an old copy with a waiter", released, missedWakeUpInOldCopy, neverLeaves},
 		{"an old copy without one", released, nil, ""},
 		{"the role", clitest.StarterFiles[0], timeout("role optional"), role},
 		{"its new name", clitest.StarterFiles[0], timeout("role deferred"), ""},
@@ -363,7 +363,7 @@ func TestProofBlamesNoFaultForAHangThatNeedsNone(t *testing.T) {
 	if text := briefText(t, "prove", hangs, "--fencing", "--faults", "none"); !strings.HasPrefix(text, "SAFE") || strings.Contains(text, "can violate recoverable") {
 		t.Error(text)
 	}
-	neverExpires := editedFile(t, clitest.StarterFiles[0], [2]string{" | !believes(c) & !in_flight(c)) ==>", ") ==>"})
+	neverExpires := editedFile(t, clitest.StarterFiles[0], [2]string{" | !needs_lease(c) & !in_flight(c)) ==>", ") ==>"})
 	if text := briefText(t, "prove", neverExpires, "--fencing", "--faults", "none"); !strings.Contains(text, "a client crash can violate recoverable") {
 		t.Error(text)
 	}

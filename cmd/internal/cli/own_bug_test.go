@@ -112,7 +112,7 @@ func TestModelWithTimersShowsItsRunWithoutAFault(t *testing.T) {
 // A timed check does not look for a stuck lock, so this run without a fault may not keep to the timers.
 func TestStuckRunWithoutAFaultSaysThatItIgnoresTimers(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	file := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;\n    reset(c); assert \"release-frees\" !holds(c);", "reset(c);"}, [2]string{": !in_flight(c))", ": false)"})
+	file := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;\n    reset(c); assert \"release-frees\" !holds(c);", "reset(c);"}, [2]string{": !in_flight(c)))", ": false))"})
 	for _, command := range []string{"check FILE --fencing --brief", "check FILE --fencing --format md"} {
 		timingCase{command, cli.ExitUnsafe, "if the model's timers may fire at any time", "All it takes"}.check(t, file)
 	}
@@ -122,7 +122,7 @@ func TestFixDoesNotUndoTheRepairOfAnotherBug(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	// The row never expires, so a crash blocks it, unless a waiter's clean-up wrongly frees it.
 	file := editedFile(t, clitest.StarterFiles[0], hasFixedFlag,
-		[2]string{"idle, working", "idle, waiting, working"},
+		listsBeforeWork("waiting"), declares("waiting"),
 		[2]string{"runs(c, idle) & isundefined(holder)", "(runs(c, idle) | runs(c, waiting)) & isundefined(holder)"},
 		[2]string{"holds(c) & (paused[c]", "false & (paused[c]"},
 		withRules(`rule "Refuse" runs(c, idle) & !isundefined(holder) ==> begin phase[c] := waiting; note_request(c); end;
@@ -150,7 +150,7 @@ func TestCopyOfRedisLeadsWithItsWrongRelease(t *testing.T) {
 func TestStuckRunGoesOnToItsCause(t *testing.T) {
 	// A client that rejoins after ZooKeeper has removed the empty parent never locks again.
 	file := editedFile(t, clitest.TextbookFile("zkqueue"),
-		[2]string{"enum { idle, ", "enum { idle, rejoining, deaf, "},
+		listsBeforeWork("rejoining, deaf"), declares("rejoining, deaf"),
 		[2]string{"  counter: number_t;", "parent: boolean;\n  counter: number_t;"},
 		[2]string{"counter := 0;", "counter := 0; parent := false;"},
 		[2]string{"counter := counter + 1;", "counter := counter + 1; parent := true;"},

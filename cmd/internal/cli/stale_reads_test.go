@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/cmd/internal/startercheck/edits"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -60,12 +61,12 @@ func TestStaleReadsShareANumber(t *testing.T) {
 
 func TestEditsHaveTheSameResultsWithAPrivateObserver(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	starter := clitest.StarterFiles[0]
-	edits := readEdits(t, starter)
-	for _, e := range effort.FewerRows(t, edits[:1], effort.EveryNth(t, 24, edits, func(starterEdit) bool { return true })) {
-		t.Run(e.Name, func(t *testing.T) {
+	table := edits.Load(t)
+	cells := table.Cells(t, table.Starter(t, "default"))
+	for _, cell := range effort.FewerRows(t, cells[:1], effort.EveryNth(t, 36, cells, func(edits.Cell) bool { return true })) {
+		t.Run(cell.Row.Name, func(t *testing.T) {
 			const flags = "--fencing --workload rmw --faults pause,delay --property no-lost-update"
-			edited := editedFile(t, starter, e.Replace...)
+			edited := clitest.WriteModel(t, cell.Text)
 			if clitest.Run(t, append([]string{"export", edited}, strings.Fields(flags)...)...).Exit != cli.ExitOK {
 				t.Skip("the edit makes the model invalid, or removes its read")
 			}

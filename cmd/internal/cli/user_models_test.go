@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/cmd/internal/startercheck/edits"
 	"lockcheck/model/effort"
 )
 
@@ -55,8 +56,8 @@ func lineOf(t *testing.T, file, rule string) int {
 // A second check of the lock looks safe if the pause lists its phases.
 func TestWarnsOfAStepThatNoPausePrecedes(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	file := editedFile(t, clitest.TextbookFile("ttl"), append(readEdits(t, clitest.TextbookFile("ttl"))[0].Replace,
-		[2]string{"runs(c, phase[c]) ==> begin status[c] := paused;", "runs(c, working) | runs(c, done) ==> begin status[c] := paused;"})...)
+	file := editedFile(t, fileOfRow(t, "ttl", "check the lock in a step before the write"),
+		[2]string{"runs(c, phase[c]) ==> begin status[c] := paused;", "runs(c, working) | runs(c, done) ==> begin status[c] := paused;"})
 	r := resultOf(t, "check", file, "--faults", "pause")
 	got := r.aboutSteps()
 	if r.Verdict != "incomplete" || len(got) != 1 {
@@ -94,8 +95,8 @@ func TestWarnsOfARestartedTimer(t *testing.T) {
 		t.Errorf("an untimed check has %v", got)
 	}
 	fix := strings.Split(resultOf(t, "threshold", file).aboutSteps()[0].Fix, "`")[1]
-	want := editCheck{Limit: "18s"}
-	if got := want.run(t, editedFile(t, file, [2]string{"[HEARTBEAT, HEARTBEAT]", "[HEARTBEAT, HEARTBEAT] " + fix})); got != want {
+	want := edits.Check{Limit: "18s"}
+	if got := want.Run(t, editedFile(t, file, [2]string{"[HEARTBEAT, HEARTBEAT]", "[HEARTBEAT, HEARTBEAT] " + fix})); got != want {
 		t.Errorf("with %q the limit is %s", fix, got.Limit)
 	}
 }
@@ -107,7 +108,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		restarts = `restarts "Expire"(c)`
 		first    = "[0, inf) " // before that of Acquire
 		constant = "  TOP: 7;"
-		guard    = "(believes(c) ? !renews(c) : !in_flight(c))"
+		guard    = "has_stopped_renewing(c)"
 		skew     = "SKEW 2s"
 	)
 	for _, c := range [][3]string{

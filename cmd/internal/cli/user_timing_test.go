@@ -10,7 +10,7 @@ import (
 )
 
 // restsOnTimers makes the row of the heartbeat starter expire whenever its timer allows.
-var restsOnTimers = [2]string{" & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", ""}
+var restsOnTimers = [2]string{" & (TIMED | paused[c] | has_stopped_renewing(c))", ""}
 
 type timingCase struct {
 	args      string // FILE stands for the model

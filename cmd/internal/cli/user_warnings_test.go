@@ -11,38 +11,33 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/cmd/internal/startercheck/edits"
 	"lockcheck/model/effort"
 )
-
-func editNamed(t *testing.T, file, name string) starterEdit {
-	t.Helper()
-	edits := readEdits(t, file)
-	return edits[slices.IndexFunc(edits, func(e starterEdit) bool { return e.Name == name })]
-}
 
 // The code in a warning's fix gives the right result, and removes the warning.
 func TestFollowingAWarning(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	const declaration = "TIMED: false;  --! timing"
 	for _, c := range []struct {
-		file, edit, old string
-		want            editCheck
+		starter, edit, old string
+		want               edits.Check
 	}{
-		{clitest.StarterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))", editCheck{Limit: "8s"}},
-		{clitest.HeartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
-		{clitest.StarterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))",
-			editCheck{Flags: "--faults partition", Violates: "no-stale-write"}},
-		{clitest.HeartbeatFile, "add a partition to the condition of Heartbeat", "while renews(c)",
-			editCheck{Flags: "--faults partition=1 --timing bounded", Violates: "no-stale-write"}},
+		{"default", "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | awaits_delayed(c) | !needs_lease(c) & !in_flight(c))", edits.Check{Limit: "8s"}},
+		{"heartbeat", "remove TIMED from Expire", "holds(c) & (paused[c] | has_stopped_renewing(c))", edits.Check{Limit: "18s"}},
+		{"default", "add a slow network that the expiry does not know", "holds(c) & (paused[c] | awaits_delayed(c) | !needs_lease(c) & !in_flight(c))",
+			edits.Check{Flags: "--faults partition", Violates: "no-stale-write"}},
+		{"heartbeat", "add a partition to the condition of Heartbeat", "while renews(c)",
+			edits.Check{Flags: "--faults partition=1 --timing bounded", Violates: "no-stale-write"}},
 	} {
-		file := editedFile(t, c.file, editNamed(t, c.file, c.edit).Replace...)
+		file := fileOfRow(t, c.starter, c.edit)
 		command := map[bool]string{false: "check", true: "threshold"}[c.want.Limit != ""]
 		fix := resultOf(t, append([]string{command, file}, strings.Fields(c.want.Flags)...)...).aboutSteps()[0].Fix
 		file = editedFile(t, file, [2]string{c.old, regexp.MustCompile("to `(.*?)`").FindStringSubmatch(fix)[1]})
 		if strings.Contains(fix, declaration) {
 			file = editedFile(t, file, [2]string{"  TOP: 7;", declaration + "\n  TOP: 7;"})
 		}
-		if got := c.want.run(t, file); got != c.want {
+		if got := c.want.Run(t, file); got != c.want {
 			t.Errorf("%s: after %q, got %+v", c.edit, fix, got)
 		}
 	}
@@ -65,23 +60,23 @@ func TestWarnsOfEditsToOldStarters(t *testing.T) {
 	for _, c := range []struct {
 		file    string
 		replace [][2]string
-		want    editCheck
+		want    edits.Check
 	}{
 		{"0.5.0/my-heartbeat.murphi", [][2]string{
 			{`while renews(c) restarts`, `while renews(c) restarts "Deadline"(c) restarts`},
 			{`  rule "Work"`, "rule \"Deadline\"  --! role timer delay [TTL - 2*SKEW, TTL - 2*SKEW]\n believes(c) ==> begin phase[c] := done; end;\n rule \"Work\""},
-		}, editCheck{Flags: "--pause 60s", Warns: "Deadline", Incomplete: true}},
+		}, edits.Check{Flags: "--pause 60s", Warns: "Deadline", Incomplete: true}},
 		{"0.5.0/my-heartbeat.murphi", [][2]string{
 			{"begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); end; end;"},
-		}, editCheck{Flags: "--fencing --faults pause", Warns: "Resume", Incomplete: true}},
+		}, edits.Check{Flags: "--fencing --faults pause", Warns: "Resume", Incomplete: true}},
 		{"0.5.0/my-ttl.murphi", [][2]string{
 			{"writing, done }", "writing, done, flushing }"},
 			{"phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", `phase[c] := flushing; leased[c] := false; end;
 				rule "Flush"  --! line D2 role deliver,accept
 				runs(c, flushing) ==> begin highest := token[c]; last_writer := turn[c]; phase[c] := idle; token[c] := 0; turn[c] := 0; end;`},
-		}, editCheck{Flags: "--fencing --faults pause", Warns: "Flush", Incomplete: true}},
+		}, edits.Check{Flags: "--fencing --faults pause", Warns: "Flush", Incomplete: true}},
 	} {
-		if got := c.want.run(t, editedFile(t, old+c.file, c.replace...)); got != c.want {
+		if got := c.want.Run(t, editedFile(t, old+c.file, c.replace...)); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", c.file, got, c.want)
 		}
 	}
@@ -155,7 +150,7 @@ func TestSweepFromAnIntervalOfZero(t *testing.T) {
 }
 
 func TestModelErrorNamesItsFileOnce(t *testing.T) {
-	file := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "retry the acquire without any delay").Replace...)
+	file := fileOfRow(t, "heartbeat", "retry the acquire without any delay")
 	if got := clitest.Run(t, "check", file, "--pause", "1s"); !strings.HasPrefix(got.Err, "lockcheck: "+file+":") || strings.Count(got.Err, "mine.murphi") != 1 {
 		t.Error(got.Err)
 	}
@@ -163,7 +158,7 @@ func TestModelErrorNamesItsFileOnce(t *testing.T) {
 
 // A step that fails hides what would follow it.
 func TestRunTimeErrorClaimsNothing(t *testing.T) {
-	file := editedFile(t, clitest.StarterFiles[0], editNamed(t, clitest.StarterFiles[0], "rewrite Acquire and leave out note_grant").Replace...)
+	file := fileOfRow(t, "default", "leave out the report of the grant")
 	if got := clitest.Run(t, "check", file, "--brief").Out; !strings.Contains(got, "call note_grant") || strings.Contains(got, "Even so") {
 		t.Error(got)
 	}
@@ -172,7 +167,7 @@ func TestRunTimeErrorClaimsNothing(t *testing.T) {
 // Figures have no counterexample that would show the error, and must not blame the durations.
 func TestFiguresNameARunTimeError(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	always := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "rewrite Acquire and leave out note_grant").Replace...)
+	always := fileOfRow(t, "heartbeat", "leave out the report of the grant")
 	afterExpiry := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;", "if holder = c then undefine holder; end;"})
 	for file, want := range map[string]struct{ answer, detail string }{
 		always:      {"a client can write without the lock", "call note_grant"},
@@ -190,7 +185,7 @@ func TestFiguresNameARunTimeError(t *testing.T) {
 
 // CI reads only the exit status, so a broken model must not pass as an unsafe lock.
 func TestNoCommandPassesARunTimeError(t *testing.T) {
-	file := editedFile(t, clitest.HeartbeatFile, [2]string{" | at = ready", ""})
+	file := editedFile(t, clitest.HeartbeatFile, [2]string{"begin phase[c] := ready;", `begin error "a mistake"; phase[c] := ready;`})
 	t.Chdir(t.TempDir())
 	const baseline = "baseline.json"
 	for _, c := range []struct {

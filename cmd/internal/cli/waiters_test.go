@@ -15,7 +15,7 @@ import (
 
 // missedWakeUp lets a waiter start to watch after the release that should wake it.
 var missedWakeUp = [][2]string{
-	{"idle, working", "idle, refused, watching, working"},
+	listsBeforeWork("refused, watching"), declares("refused, watching"),
 	{"procedure reset(", "procedure wake(); begin for d: client do if phase[d] = watching then phase[d] := idle; end; end; end; procedure reset("},
 	{"then undefine holder;", "then undefine holder; wake();"},
 	{"note_expiry(c);", "note_expiry(c); wake();"},
@@ -23,6 +23,9 @@ var missedWakeUp = [][2]string{
 		rule "Watch" runs(c, refused) ==> begin phase[c] := watching; end;
 		rule "Work"`},
 }
+
+// missedWakeUpInOldCopy is the same edit for a copy that has no function stage.
+var missedWakeUpInOldCopy = missedWakeUp[1:]
 
 func TestLeavingRevealsAMissedWakeUpAndIsNoFault(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
@@ -70,7 +73,7 @@ func TestLeavingNeitherStarvesNorDeadlocks(t *testing.T) {
 
 	// In this fair lock, no request overtakes a queued one. Only a client that has left goes without the lock.
 	fifo := [][2]string{
-		{"idle, working", "idle, queued, working"},
+		listsBeforeWork("queued"), declares("queued"),
 		{"runs(c, idle) & isundefined(holder) &", "(runs(c, idle) & forall d: client do phase[d] != queued end | runs(c, queued) & isundefined(holder)) &"},
 		{"    holder := c;", "if !isundefined(holder) then phase[c] := queued; note_request(c); return; end; holder := c;"},
 	}
@@ -167,8 +170,8 @@ func TestUpgradeNotesLetTheClientsOfAnOldCopyLeave(t *testing.T) {
 	for _, name := range []string{"my-lock", "my-heartbeat", "my-ttl"} {
 		check("", released+name+".murphi", mend...)
 	}
-	check("", released+"my-heartbeat.murphi", missedWakeUp...)
-	check("recoverable", released+"my-heartbeat.murphi", append(mend, missedWakeUp...)...)
+	check("", released+"my-heartbeat.murphi", missedWakeUpInOldCopy...)
+	check("recoverable", released+"my-heartbeat.murphi", append(mend, missedWakeUpInOldCopy...)...)
 
 	// A copy of 0.14.0 has a rule Leave to replace.
 	const last = "../../lockcheck/testdata/compat/0.14.0/my-heartbeat.murphi"

@@ -33,11 +33,14 @@ type Model struct {
 	Command string // takes the file
 	Flags   string // follow the file; empty or with a leading space
 	Remark  string // a line to print first, or empty
-	Gate    string // follows the file in the command of init that gates the model; may be empty
+	Gate    string // the flags of a gate that has the model beside ZooKeeper's lock, as in the README; may be empty
 }
 
-// starterGate is the README's gate, which stores a table of the model beside ZooKeeper's lock.
-const starterGate = ",zkqueue --fencing"
+// The flags with which a starter is SAFE.
+const (
+	starterGate  = "--fencing"
+	unfencedGate = "--faults crash" // for a lock without a token
+)
 
 // ErrUnknownModel means that a name is neither a starter nor in the library.
 var ErrUnknownModel = errors.New("unknown model")
@@ -55,13 +58,16 @@ func ModelOf(name string) (Model, error) {
 	case name == "":
 		return Model{Text: shortModel("starter/starter"), Command: "check", Gate: starterGate}, nil
 	case folded == HeartbeatStarter:
-		return Model{Text: shortModel("starter/heartbeat"), Command: "threshold"}, nil
+		return Model{Text: shortModel("starter/heartbeat"), Command: "threshold", Gate: starterGate}, nil
 	case slices.Contains(TextbookNames(), folded):
 		text := shortModel("textbook/" + folded)
 		if folded == "zkqueue" { // a waiter's mistakes show only if another waits before it
 			text = strings.Replace(text, "CLIENTS: 2;", "CLIENTS: 3;", 1)
 		}
-		return Model{Text: text, Command: "check"}, nil
+		if folded == "redlock" {
+			return Model{Text: text, Command: "check", Gate: unfencedGate}, nil
+		}
+		return Model{Text: text, Command: "check", Gate: starterGate}, nil
 	}
 	t, err := plan.Library(name)
 	if err != nil {

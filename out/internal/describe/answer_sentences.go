@@ -86,6 +86,9 @@ func wording(r *report.Report, property string) words.Property {
 	if isObserversAssertion(r, property) {
 		return words.UnlockedWrite()
 	}
+	if isStartersRelease(r, property) {
+		return words.IdleRelease()
+	}
 	standard, ok := words.PropertyOf(r.Model.File, property)
 	isFairGoal := r.GoModel && r.Config.Fair && r.Meanings[property].Says != standard.Holds
 	if ok && (r.Library || r.GoModel) && !isFairGoal { // a Go model has no annotations, so it speaks through names
@@ -115,7 +118,7 @@ func Failing(r *report.Report, q *checker.PropertyResult) string {
 		return "a run can reach a state that it cannot leave " + scene.Unaided
 	case q.Kind == "run-time":
 		return "the model has a run-time error"
-	case q.Trace != nil && q.Trace.Why.Failure != nil && !report.WritesWithoutLock(*q):
+	case q.Trace != nil && q.Trace.Why.Failure != nil && !report.WritesWithoutLock(*q) && !isStartersRelease(r, q.Name):
 		return "the model's assertion fails: " + q.Name
 	}
 	return prose.OneLine(wording(r, q.Name).Fails)

@@ -197,11 +197,11 @@ func TestGoModelGetsTheHintOnLeavingTooSoon(t *testing.T) {
 	stuck.Trace.Steps = []checker.Step{{Actor: "A", Party: "A"}, {Actor: "B", Party: "B"}}
 	for step, want := range []string{"", "In step 1, A leaves although it holds the lock", "In step 2, B leaves"} {
 		stuck.Trace.Why.LeftWithLock = step
-		if got := LeavingHint(stuck); !strings.HasPrefix(got, want) || (got == "") != (want == "") {
+		if got := leavingHint(stuck); !strings.HasPrefix(got, want) || (got == "") != (want == "") {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-	if got := claimSentences(r); !slices.Contains(got, LeavingHint(stuck)) {
+	if got := claimSentences(r); !slices.Contains(got, leavingHint(stuck)) {
 		t.Errorf("the long result lacks it: %q", got)
 	}
 }

@@ -36,9 +36,9 @@ func verdictClaim(r *report.Report) []string {
 			return nonEmpty(first, countText(r, q))
 		}
 		if r.GoModel { // no format may hide that the data is safe
-			return nonEmpty(first, scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), aboutMostSevere(r, r.Violation()), Start(r, q))
+			return nonEmpty(first, scene.StuckText(q.Trace), ModelHint(r, q), scene.LoopText(q.Trace), aboutMostSevere(r, r.Violation()), Start(r, q))
 		}
-		return nonEmpty(first, scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
+		return nonEmpty(first, scene.StuckText(q.Trace), ModelHint(r, q), scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.HasGap():
 		return []string{prose.Sentence(report.GapText(res.Gaps)), foundNothing(r)}
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
@@ -102,7 +102,7 @@ func circumstancesOf(r *report.Report) []string {
 	case r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil:
 		reason = Reason(q)
 	}
-	return append(nonEmpty(scene.StuckText(q.Trace), LeavingHint(q), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, aboutMostSevere(r, q), Start(r, q)), requirementFigures(r)...)
+	return append(nonEmpty(scene.StuckText(q.Trace), ModelHint(r, q), scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, aboutMostSevere(r, q), Start(r, q)), requirementFigures(r)...)
 }
 
 // aboutMostSevere returns the sentence of [mostSevere].
@@ -287,6 +287,9 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 	}
 	if q.Kind == "assert" && words.IsWriteWithoutLock(q.Name) {
 		return words.UnlockedWrite().Holds
+	}
+	if isStartersRelease(r, q.Name) && r.Meanings[q.Name].Says == "" {
+		return words.IdleRelease().Holds
 	}
 	return r.Meanings[q.Name].Says
 }

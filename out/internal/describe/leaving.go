@@ -8,10 +8,10 @@ import (
 	"lockcheck/model"
 )
 
-// LeavingHint says what to change if a lock may be stuck only because a short model lets a client leave
+// leavingHint says what to change if a lock may be stuck only because a short model lets a client leave
 // too soon. That is so if it leaves in another phase than it started in, or has not freed its lock: only
 // the user knows whether a client rests there, or has steps still to take. Otherwise it returns "".
-func LeavingHint(q *checker.PropertyResult) string {
+func leavingHint(q *checker.PropertyResult) string {
 	if q.Kind != "liveness" && q.Kind != "deadlock" {
 		return ""
 	}

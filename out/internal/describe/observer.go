@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 
 	"lockcheck/checker"
@@ -31,6 +32,29 @@ func isObserversAssertion(r *report.Report, property string) bool {
 	}
 	isOwn := func(q checker.PropertyResult) bool { return q.Name == property && q.Kind != "assert" }
 	return !slices.ContainsFunc(r.Result.Properties, isOwn)
+}
+
+// isStartersRelease reports whether a name stands for release-frees of a starter, and not for a property
+// that the model describes itself.
+func isStartersRelease(r *report.Report, property string) bool {
+	return property == words.ReleaseFrees && r.Meanings[property].Broken == ""
+}
+
+// ModelHint says what to change in a short model if its violation may be none of the real lock, or returns "".
+func ModelHint(r *report.Report, q *checker.PropertyResult) string {
+	return cmp.Or(leavingHint(q), lockLeftToExpire(r, q))
+}
+
+// lockLeftToExpire says what to do if a lock violates release-frees on purpose. It returns "" for any other violation.
+func lockLeftToExpire(r *report.Report, q *checker.PropertyResult) string {
+	if !isStartersRelease(r, q.Name) {
+		return ""
+	}
+	kind := "invariant"
+	if q.Kind == "assert" {
+		kind = "assertion"
+	}
+	return "If your clients leave the lock to expire on purpose, delete the " + kind + " " + words.ReleaseFrees + "."
 }
 
 // unlockedWrite says who wrote without the lock. A model that does not report a grant looks the same.

@@ -110,7 +110,7 @@ func (p *printer) gateRun(example finding.Finding) {
 	p.story(scene.Continued(r, r.Paced(example.Property)))
 	p.stuckState(r, example.Property)
 	p.blank()
-	p.paragraphs(scene.StuckText(example.Property.Trace), describe.LeavingHint(example.Property), describe.Start(r, example.Property))
+	p.paragraphs(scene.StuckText(example.Property.Trace), describe.ModelHint(r, example.Property), describe.Start(r, example.Property))
 	if !r.GoModel {
 		p.command("See why", describe.CheckCommand(r, example.Check.Command))
 	}

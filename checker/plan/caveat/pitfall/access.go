@@ -47,10 +47,16 @@ func (c *code) hasRole(r *syntax.Rule, role string) bool {
 	return slices.Contains(c.roles[role], r)
 }
 
-// delivers reports whether a rule is the arrival of a request at storage. Its role says so, or a
+// delivers reports whether a rule is the arrival of a write at storage. Its role says so, or a
 // label of storage such as D1.
 func (c *code) delivers(r *syntax.Rule) bool {
-	return !isFault(r) && (c.hasRole(r, "deliver") || strings.HasPrefix(r.Ann.Line, "D"))
+	return !isFault(r) && !c.onlyReads(r) && (c.hasRole(r, "deliver") || strings.HasPrefix(r.Ann.Line, "D"))
+}
+
+// onlyReads reports whether a rule serves a read, and has no role of a write. It may still change
+// storage, which remembers the token of a fenced read.
+func (c *code) onlyReads(r *syntax.Rule) bool {
+	return c.hasRole(r, "read") && !c.hasRole(r, "deliver") && !c.hasRole(r, "accept") && !c.hasRole(r, "write")
 }
 
 // body returns the variables that a rule's body reads and writes.

@@ -278,32 +278,44 @@ func (g *graph) expiresDuring(x expiry, blocked site) bool {
 type DeadEnd struct {
 	Step, Expiry *syntax.Rule
 	Believes     *syntax.Func
+	// Starting says that the client counts as on its way to the work instead.
+	Starting bool
 }
 
+// isStarting is the function with which a starter tells that a client has a grant, and has yet to begin its work.
+const isStarting = "is_starting"
+
 // deadEnds looks for a dead end for each expiry whose gate calls believes. The usual cause is a new
-// final phase, such as "gave up", that believes does not exclude.
+// final phase, such as "gave up", that believes does not exclude. Another is a lost response, after
+// which the client neither hears of its grant nor gives it up.
 func (g *graph) deadEnds(expiries []expiry) (all []DeadEnd) {
 	believes := subject.Believes(g.model)
 	for _, x := range expiries {
 		called := map[*syntax.Func]*access{}
 		newAccess(called).expr(x.gate)
-		if called[believes] == nil {
-			continue
-		}
-		if r := g.deadEnd(x, believes); r != nil {
-			all = append(all, DeadEnd{Step: r, Expiry: x.rule, Believes: believes})
+
+		for _, f := range g.model.Funcs {
+			starting := f.Name == isStarting && len(f.Params) == 1
+			if called[f] == nil || f != believes && !starting {
+				continue
+			}
+			if r := g.deadEnd(x, f, starting); r != nil {
+				all = append(all, DeadEnd{Step: r, Expiry: x.rule, Believes: f, Starting: starting})
+			}
 		}
 	}
 	return all
 }
 
-// deadEnd returns a rule after which its client can make no progress but still believes that it has
-// the lock, while the expiry of its lease waits for a pause. It returns nil if the sample has none.
-func (g *graph) deadEnd(x expiry, believes *syntax.Func) *syntax.Rule {
+// deadEnd returns a rule after which its client can make no progress although keepsLease is true of it,
+// while the expiry of its lease waits for a pause. That rule may be a fault only with afterFault. It
+// returns nil if the sample has none.
+func (g *graph) deadEnd(x expiry, keepsLease *syntax.Func, afterFault bool) *syntax.Rule {
 	for _, state := range g.visited {
 		for _, e := range g.edges[state] {
 			namesParty := len(e.args) > 0
-			if !namesParty || !makesProgress(state, e) {
+			mayBeLast := makesProgress(state, e) || afterFault && e.to != state
+			if !namesParty || !mayBeLast {
 				continue
 			}
 
@@ -311,7 +323,7 @@ func (g *graph) deadEnd(x expiry, believes *syntax.Func) *syntax.Rule {
 			continues := slices.ContainsFunc(g.edgesFrom(last.state), func(next edge) bool {
 				return makesProgress(last.state, next) && sameParty(next.step, last.step)
 			})
-			if continues || !g.holdsOfParty(believes, last) {
+			if continues || !g.holdsOfParty(keepsLease, last) {
 				continue
 			}
 			if g.waitingForPause(x, last) != nil && !g.hasFailingStep(last) {

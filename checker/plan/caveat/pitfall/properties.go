@@ -68,7 +68,7 @@ func (c *code) unobserved(checked []string) (all []Unobserved) {
 // completesWrite reports whether a client's write takes effect in a rule. Such a rule must update
 // what the invariants read, or they miss the write.
 func (c *code) completesWrite(r *syntax.Rule) bool {
-	if isFault(r) || c.hasRole(r, "acquire") || r.HasRole("read") { // the last two may tell storage of the new token
+	if isFault(r) || c.hasRole(r, "acquire") || c.onlyReads(r) { // the last two may tell storage of the new token
 		return false
 	}
 	writes := c.body(r).writes

@@ -139,6 +139,9 @@ func (c *code) changesData(r *syntax.Rule) bool {
 	if c.hasRole(r, "acquire") { // it may tell storage of the new token
 		return false
 	}
+	if c.onlyReads(r) { // so may this, unless its role is out of date
+		return c.recordsLikeDelivery(r)
+	}
 	writes := c.body(r).writes
 	if writes.any(inStorage) {
 		return true

@@ -14,8 +14,7 @@ const HeartbeatFile = "../../../specs/starter/heartbeat.murphi"
 // TextbookFile returns the path of the short model of a core lock.
 func TextbookFile(name string) string { return "../../../specs/textbook/" + name + ".murphi" }
 
-// StarterFiles are the models that users are invited to edit. Each has a table of edits
-// in the folder "edits" beside it.
+// StarterFiles are the models that users are invited to edit.
 var StarterFiles = []string{
 	"../../../specs/starter/starter.murphi", HeartbeatFile,
 	TextbookFile("ttl"), TextbookFile("redlock"), TextbookFile("zkqueue"),

@@ -11,11 +11,11 @@ import (
 
 // B can use all the remaining grants, which must not hide that A never finishes.
 func TestOneHungClientIsStuck(t *testing.T) {
-	m := lockModel(true)
+	m := lockModel(2, true)
 	steps := m.Definition().Steps
 	for i := range steps {
 		if steps[i].Name == "A releases the lock" {
-			steps[i].Guard = func(s lockState) bool { return s.Client[0].Active && s.Owner == 1 }
+			steps[i].Guard = func(s lockState) bool { return s.Client[0].Phase == phaseDone && s.Owner == 1 }
 		}
 	}
 
@@ -26,13 +26,13 @@ func TestOneHungClientIsStuck(t *testing.T) {
 
 // A can use all the grants by itself, which must not hide that B never gets one once A has left.
 func TestNextJobHidesNoStuckLock(t *testing.T) {
-	m := lockModel(true)
+	m := lockModel(2, true)
 	steps := m.Definition().Steps
 	for i := range steps {
 		switch steps[i].Name {
 		case "A acquires the lock": // it is re-entrant
 			steps[i].Guard = func(s lockState) bool {
-				return !s.Left[0] && !s.Client[0].Active && s.Owner != 2 && s.Observer.MayAcquire(0)
+				return !s.Left[0] && s.Client[0].Phase == phaseIdle && s.Owner != 2 && s.Observer.MayAcquire(0)
 			}
 		case "A releases the lock": // but has leaked a count
 			steps[i].Effect = func(s *lockState) {

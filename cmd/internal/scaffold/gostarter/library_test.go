@@ -27,12 +27,12 @@ func TestBothStartersLoseDataWhereTTLDoes(t *testing.T) {
 
 				expect(t, "ttl", faults, data, fencing)
 				expect(t, murphiStarter, faults, data, fencing)
-				expectModel(t, lockModel(fenced), faults, data)
+				expectModel(t, lockModel(2, fenced), faults, data)
 			})
 		}
 	}
 }
 
 func TestStarterHasNoLivelock(t *testing.T) {
-	locktest.SafeModel(t, lockModel(true), verify.Fair())
+	locktest.SafeModel(t, lockModel(2, true), verify.Fair(), verify.Faults("pause,delay=2,crash"))
 }
