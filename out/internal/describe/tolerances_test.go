@@ -30,3 +30,17 @@ func TestLimitSaysIfItHoldsOnlyAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestLongerLeaseNamesTheSettingsThatItNeeds(t *testing.T) {
+	tolerances := &report.Tolerances{LongerLease: "200s", LongerLeaseFlags: map[string]string{
+		"delay": "--ttl 200s", "loss": "--ttl 200s --renew 5s", "partition": "--ttl 200s --renew 5s",
+	}}
+	for want, kinds := range map[string][]string{
+		"A lease of 200s would be safe.":                  {"delay"},
+		"A lease of 200s would be safe, with --renew 5s.": {"delay", "loss", "partition"},
+	} {
+		if got := longerLeaseAdvice(tolerances, kinds); got != want {
+			t.Errorf("%v: got %q, want %q", kinds, got, want)
+		}
+	}
+}
