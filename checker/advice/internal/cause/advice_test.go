@@ -31,6 +31,7 @@ func TestMinimalFaultSetsJustExceedTheWall(t *testing.T) {
 		{plantest.Plan(dam, "faults=delay=2,crash=1 sandbags=true"), "[--faults delay=1,crash=1: no-flood;]", "[[0 1] [2 0]]"},
 		{plantest.Plan(dam, "faults=delay=2"), "[]", "[[2]]"},
 		{plantest.Plan(dam, "faults=delay leak=true"), "[--faults none: dry;]", "[]"},
+		{plantest.Plan(dam, "faults=none leak=true"), "[--faults none: dry;]", "[]"},
 	} {
 		e := plantest.Must(advice.Explain(t.Context(), c.plan))
 		var minimal []string
