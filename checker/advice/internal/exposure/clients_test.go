@@ -32,3 +32,13 @@ func TestOneMoreClientIsTriedOnlyWhereItMayMatter(t *testing.T) {
 		}
 	}
 }
+
+func TestThoroughTableHasTheHarmOfAThirdClient(t *testing.T) {
+	for flags, want := range map[string]report.Outcome{"": report.Breaks, "clients=2": report.Harmless} {
+		s := play(plantest.Text(toy), "faults=pause "+flags, script{"--clients 3 --faults crash": plantest.LostData})
+		e := plantest.Must(exposure.Survey(t.Context(), s.Plan, exposure.Query{Kinds: []string{"crash"}, Thorough: true}))
+		if got := e.Faults[0]; got.Outcome != want {
+			t.Errorf("with %q, a crash has the effect %+v after %s", flags, got, s.searched())
+		}
+	}
+}

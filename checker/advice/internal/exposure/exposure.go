@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
@@ -107,7 +108,8 @@ type Query struct {
 	Repairs *repair.Search
 	// Tolerated are faults that are known not to break the lock alone, so they need no fix.
 	Tolerated []string
-	// Thorough gives each search a larger budget, and tries the fix under each of Kinds.
+	// Thorough gives each search a larger budget, and tries the fix under each of Kinds. It also tries a
+	// third client if the check does.
 	Thorough bool
 }
 
@@ -120,6 +122,7 @@ func Survey(ctx context.Context, check *plan.Plan, query Query) (*report.Exposur
 	t := newTable(check, budget.Effects)
 	if query.Thorough {
 		t.budget = budget.ThoroughEffects
+		t.triesThirdClient = verdict.TriesThirdClient(check)
 	}
 	if query.Kinds != nil {
 		t.kinds = query.Kinds
