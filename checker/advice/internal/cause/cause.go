@@ -21,6 +21,9 @@ import (
 // may only imply the flag: Redisson's leaseTime implies --renewal off.
 func Reversals(config *subject.Config) (all []specs.Repair) {
 	for _, suspect := range subject.SuspectsOf(config) {
+		if fencesReads := suspect.Flag == "--"+config.FlagOf("reads")+" fenced"; fencesReads { // plain reads lose updates
+			continue
+		}
 		title := cmp.Or(config.Entry.UndoTitles[phrase.Flags(suspect.Undo)], "undo "+suspect.Flag)
 		if config.Request.NoFencing && config.Fenced(suspect.Undo) {
 			title = "undo --fencing=false"

@@ -186,7 +186,7 @@ func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 	}
 	r := describe.Variant(p, nil)
 	r.Result, r.Command = res, ""
-	if len(v) > 0 || o.plan.Request.Faults != "" {
+	if hasFaults := len(p.Model.FaultKinds()) > 0; hasFaults {
 		r.Command = " --faults " + p.Request.Faults
 	}
 	if res.Verdict != checker.Unsafe || res.Limit != nil {

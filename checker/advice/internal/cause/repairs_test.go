@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
+	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify/plantest"
@@ -126,4 +127,21 @@ func TestUpToThreeRepairsAreCombined(t *testing.T) {
 		}
 		equal(t, height, got, want)
 	}
+}
+
+func TestFencedReadsAreNeverUndone(t *testing.T) {
+	const model = plantest.Header + `type reads_t: enum { plain, fenced };
+const
+  READS: plain;  --! param reads "whether storage checks a read"
+  LEAK: false;   --! param leak "a mistake"
+var wet: boolean;
+startstate begin wet := false; end;
+rule "Leak" begin wet := LEAK & READS = fenced; end;
+invariant "dry" !wet;
+`
+	var titles []string
+	for _, reversal := range cause.Reversals(&plantest.Plan(plantest.Text(model), "reads=fenced leak=true").Config) {
+		titles = append(titles, reversal.Title)
+	}
+	plantest.Equal(t, "reversals", titles, "[undo --leak true]")
 }
