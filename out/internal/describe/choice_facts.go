@@ -36,7 +36,7 @@ func choiceFacts(m *report.Matrix) Facts {
 		With("Undecided", undecidedLocks(m)...).
 		With("Warning", slices.Concat(remarks.warnings.Sentences(), readingSentences(m))...).
 		With("Assumes", choiceAssumptions(&evidence)...).
-		withUntested(remarks.gaps.Sentences()...).
+		withUntested(append(remarks.gaps.Sentences(), unsoughtStuckLocks(m))...).
 		With("Note", slices.Concat(verdictLimits(m), remarks.others.Sentences(), scopeNotes(m))...).
 		With("Checked", choiceScope(m, &evidence)).
 		With("Left out", notCheckedText(m)).

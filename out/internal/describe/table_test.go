@@ -114,3 +114,17 @@ func TestExcerptKeepsTheConditionsOfTheRowsThatItOmits(t *testing.T) {
 	}
 	wantLines(t, excerpt.Facts[:1], "Assumes: a under pause: the data is kept")
 }
+
+func TestTableNamesTheLocksThatSkipTheSearchForAStuckLock(t *testing.T) {
+	skips := func() *report.Report {
+		return &report.Report{Skipped: []report.Skipped{{Name: "recoverable", Flags: "--timing any"}}}
+	}
+	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{
+		withReport(lock("a", "sss"), "pause", skips()),
+		withReport(lock("b", "sss"), "pause", &report.Report{}),
+		withReport(lock("c", "Uss"), "pause", skips()),
+	}}
+	if got, want := unsoughtStuckLocks(m), "whether a can get stuck for good; that needs --timing any"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

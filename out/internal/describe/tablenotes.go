@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 
@@ -48,6 +49,25 @@ func verdictLimits(m *report.Matrix) (notes []string) {
 		notes = append(notes, "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder"+happensTwice+".")
 	}
 	return notes
+}
+
+// unsoughtStuckLocks names the locks that have a SAFE cell without a search for a stuck lock, or returns "".
+func unsoughtStuckLocks(m *report.Matrix) string {
+	isStuckLock := func(s report.Skipped) bool { return s.Name == words.Recoverable && s.Flags != "" }
+	skipsSearch := func(c report.MatrixCell) bool {
+		return c.Verdict == "safe" && c.Check != nil && c.Check.Report != nil && slices.ContainsFunc(c.Check.Report.Skipped, isStuckLock)
+	}
+
+	var locks []string
+	for _, row := range m.Rows {
+		if slices.ContainsFunc(row.Cells, skipsSearch) {
+			locks = appendNew(locks, row.Protocol)
+		}
+	}
+	if locks == nil {
+		return ""
+	}
+	return "whether " + phrase.Or(locks) + " can get stuck for good; that needs --timing any"
 }
 
 // breaksUnderUnboundedFault reports whether a library lock loses data under a pause or delay of any length.
