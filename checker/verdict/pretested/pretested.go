@@ -18,8 +18,9 @@ import (
 // entriesOf is a variable so that the test can make the searches.
 var entriesOf = specs.Pretested
 
-// triedOnce are the kinds of fault that the test also tries with a budget of one, as --pause and --delay do.
-var triedOnce = []string{"pause", "delay"}
+// triedOnce are the kinds of fault that the test also tries with a budget of one. --pause and --delay have
+// that budget, and one lost message can leave a lock stuck where many lose data.
+var triedOnce = []string{"pause", "delay", "loss"}
 
 // Covers reports whether the test has made a check's further searches, apart from its durations.
 func Covers(p *plan.Plan) bool {

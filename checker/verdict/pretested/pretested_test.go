@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject/relevance"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/pretested"
@@ -74,8 +75,23 @@ func sampleOfDurations(random *rand.Rand, target *plan.Target, faults string) *p
 	}
 }
 
+// withSmallFaults returns a timed check whose faults are too small to lose data. Behind lost data, no further
+// search runs.
+func withSmallFaults(timed *plan.Plan) *plan.Plan {
+	sizes := map[string]string{}
+	for _, fault := range timed.Settings.Faults {
+		if flag := relevance.SizeFlag(&timed.Config, fault.Kind); flag != "" {
+			sizes[flag] = "10ms"
+		}
+	}
+	if len(sizes) == 0 {
+		return nil
+	}
+	return plantest.Must(verdict.Plan(timed.Target, request.Request{Faults: timed.Request.Faults, Timed: true, Params: sizes}))
+}
+
 // checksOf returns a check of an entry under each set of faults that is covered: untimed, with its default
-// durations, and with random ones.
+// durations, with small faults, and with random durations.
 func checksOf(t *testing.T, name string) (checks []*plan.Plan) {
 	target := plantest.Must(plan.Library(name))
 	sets := append([]string{"none", "", "all"}, target.Peek().FaultKinds()...)
@@ -91,6 +107,9 @@ func checksOf(t *testing.T, name string) (checks []*plan.Plan) {
 				t.Fatalf("%s is not covered", p.Command())
 			}
 			checks = append(checks, p)
+		}
+		if small := withSmallFaults(checks[len(checks)-1]); small != nil {
+			checks = append(checks, small)
 		}
 		checks = append(checks, sampleOfDurations(random, target, faults))
 	}
@@ -125,7 +144,7 @@ func TestFurtherSearchesFindNothingInPretestedLocks(t *testing.T) {
 func TestFurtherSearchesFindWhatOtherLocksHide(t *testing.T) {
 	searchFurther(t)
 	for name, req := range map[string]request.Request{
-		"redisson":           {Faults: "loss", Timed: true},
+		"redisson":           {Faults: "loss=1", Timed: true},
 		"zkqueue-no-recheck": {Faults: "crash"},
 	} {
 		p := plantest.Must(verdict.Plan(plantest.Must(plan.Library(name)), req))
@@ -152,7 +171,7 @@ func TestOnlyTestedChecksAreCovered(t *testing.T) {
 		{"zkqueue", request.Request{Params: params{"guard": "reject-lower"}}, true},
 
 		{"zkqueue-fencing", request.Request{Faults: "loss,crash"}, false},
-		{"zkqueue-fencing", request.Request{Faults: "loss=1"}, false},
+		{"zkqueue-fencing", request.Request{Faults: "crash=1"}, false},
 		{"zkqueue-fencing", request.Request{Faults: "pause=2"}, false},
 		{"zkqueue-fencing", request.Request{Pause: "5s", Delay: "1s"}, false},
 		{"zkqueue-fencing", request.Request{Params: params{"recheck": "no"}}, false},
