@@ -106,6 +106,19 @@ func (f *File) IsSame(other *File) bool {
 	return errX == nil && errY == nil && x == y
 }
 
+// RequireUnchanged fails if a file is not the one that before describes, which is nil for none. To replace it
+// would then lose someone's edit.
+func RequireUnchanged(name string, before fs.FileInfo) error {
+	now, err := os.Stat(name)
+	if err != nil || !now.Mode().IsRegular() {
+		return nil // there is nothing to lose
+	}
+	if before == nil || !os.SameFile(before, now) || now.Size() != before.Size() || !now.ModTime().Equal(before.ModTime()) {
+		return fmt.Errorf("%s has changed since it was read, so it was not updated; repeat the command", name)
+	}
+	return nil
+}
+
 // Publish commits the file, and from then on appends each write at once. It is for a file that is
 // read while it is written.
 func (f *File) Publish() error {

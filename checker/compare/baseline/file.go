@@ -1,6 +1,7 @@
 package baseline
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -62,6 +63,9 @@ func (f File) parse(text []byte) (*Baseline, error) {
 // damaged matches an empty file, and a baseline that was cut short or has a merge conflict.
 var damaged = regexp.MustCompile(`\A\x{FEFF}?(<{7}.*)?\s*(\z|\{\s*(<{7}.*\s*)?"schema":\s*"` + Schema + `")`)
 
+// Is reports whether a text is a baseline, even a damaged one.
+func Is(text []byte) bool { return len(bytes.TrimSpace(text)) > 0 && damaged.Match(text) }
+
 // Replaced returns the baseline that an update replaces, or nil if it is missing or damaged. It fails
 // for any other file, which an update must not overwrite.
 func (f File) Replaced() (*Baseline, error) {
@@ -100,6 +104,9 @@ func (f File) Of(table *report.Matrix, checks *report.Comparison) (b *Baseline, 
 // Store commits b to a file, and says which changes that accepts. replaced is from [File.Replaced].
 func Store(to *atomicfile.File, b, replaced *Baseline) (summary string, err error) {
 	if err := b.Write(to); err != nil {
+		return "", err
+	}
+	if err := atomicfile.RequireUnchanged(to.Name, to.Previous); err != nil {
 		return "", err
 	}
 	if err := to.Commit(); err != nil {

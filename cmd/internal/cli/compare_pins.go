@@ -114,6 +114,9 @@ func (a *app) writePins(file string, text []byte, pins []suite.Pin) error {
 		return err
 	}
 	defer to.Discard()
+	if err := a.guard.requireUnchanged(file); err != nil {
+		return err
+	}
 	return a.deliverBytes(to, text)
 }
 

@@ -44,6 +44,9 @@ func (g *fileGuard) createIf(name string) (*pending, error) {
 	if name == "" || name == "-" {
 		return nil, nil
 	}
+	if err := g.keepStored(name, false); err != nil {
+		return nil, err
+	}
 	return g.create(name)
 }
 

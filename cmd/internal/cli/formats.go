@@ -85,6 +85,9 @@ func (g *fileGuard) openFiles(specs, names []string, answer *pending) (files []r
 		seen[file] = true
 		w := reportFile{format: name}
 		if file != "-" {
+			if err := g.keepStored(file, true); err != nil {
+				return files, err
+			}
 			if w.file, err = g.create(file); err != nil {
 				return files, err
 			}

@@ -4,9 +4,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
 
 	"lockcheck/checker/compare/atomicfile"
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/model/textfile"
 )
 
 // pending is an output that is being written.
@@ -79,4 +84,31 @@ func (g *fileGuard) check(output string, info os.FileInfo) error {
 		}
 	}
 	return nil
+}
+
+// suiteKey matches the list without which a file is no suite.
+var suiteKey = regexp.MustCompile(`(?m)^"?(?:checks|include)"?:`)
+
+// keepStored fails if a result would replace a baseline, or with orSources a suite or a model.
+func (g *fileGuard) keepStored(output string, orSources bool) error {
+	if !textfile.IsRegular(output) {
+		return nil
+	}
+	text, _ := os.ReadFile(output) // creating the file reports any error
+	switch {
+	case baseline.Is(text):
+		return g.keep(output, "it is a baseline; name another file")
+	case orSources && (hasExtension(output, ".murphi", ".m", ".go", ".yaml", ".yml") || suiteKey.Match(text)):
+		return g.keep(output, "it is no report; name another file")
+	}
+	return nil
+}
+
+// requireUnchanged fails if an input differs from the one that was first read.
+func (g *fileGuard) requireUnchanged(name string) error {
+	i := slices.IndexFunc(g.inputs, func(in input) bool { return filepath.Clean(in.name) == filepath.Clean(name) })
+	if i < 0 {
+		return nil
+	}
+	return atomicfile.RequireUnchanged(name, g.inputs[i].info)
 }

@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"bytes"
+	"io"
 	"os"
 	"strings"
 	"testing"
@@ -83,5 +84,64 @@ func TestManReplacesAPageWhole(t *testing.T) {
 	got := clitest.Run(t, "man", "--dir", ".")
 	if contentsOf(t, "before") != "old" || !strings.Contains(contentsOf(t, "lockcheck.1"), "LOCKCHECK") {
 		t.Errorf("%+v", got)
+	}
+}
+
+func TestReportReplacesNoStoredFile(t *testing.T) {
+	const suite = "version: 1\nchecks:\n- {name: a, protocol: b.murphi, expect: unsafe}\n"
+	const baseline = `{"schema": "lockcheck/baseline/v1", "checks": []}`
+	files := map[string]string{"gate.yaml": suite, "gate": suite, "base.json": baseline, "a.murphi": flipModel, "b.murphi": flipModel}
+	for command, name := range map[string]string{
+		"compare gate.yaml --report json=": "base.json", "compare gate.yaml --output=": "base.json",
+		"check b.murphi --report md=": "gate.yaml", "check b.murphi --report text=": "gate", "simulate b.murphi --report json=": "a.murphi",
+	} {
+		inFolderWith(t, files)
+		got := clitest.Run(t, strings.Fields(command+name)...)
+		if got.Exit != cli.ExitUsage || !strings.Contains(got.Err, name+" exists and would be overwritten") || contentsOf(t, name) != files[name] {
+			t.Errorf("%s%s: %+v", command, name, got)
+		}
+	}
+
+	for range 2 { // it does replace its own
+		if got := clitest.Run(t, "compare", "gate.yaml", "--report", "json=result.json"); got.Exit != cli.ExitOK {
+			t.Errorf("%+v", got)
+		}
+	}
+}
+
+// An editor appends a line to a file when the command first writes to it, which is after it has read that file.
+type editor struct {
+	bytes.Buffer
+	file string
+}
+
+const addedLine = "\n# added meanwhile\n"
+
+func (e *editor) Write(text []byte) (int, error) {
+	if e.Len() == 0 {
+		before, _ := os.ReadFile(e.file)
+		if err := os.WriteFile(e.file, append(before, addedLine...), 0o600); err != nil {
+			return 0, err
+		}
+	}
+	return e.Buffer.Write(text)
+}
+
+func (e *editor) WriteString(text string) (int, error) { return e.Write([]byte(text)) }
+
+func TestUpdateKeepsAFileThatHasChanged(t *testing.T) {
+	for name, flags := range map[string]string{"gate.yaml": "--update-pins", "base.json": "--baseline base.json --update-baseline"} {
+		files := map[string]string{
+			"gate.yaml": "version: 1\nchecks:\n- {name: a, protocol: ttl, config: a.env, pause: 9s, expect: unsafe}\n",
+			"base.json": `{"schema": "lockcheck/baseline/v1", "checks": []}`,
+			"a.env":     "LOCK_TTL=5s\n",
+			"b.env":     "LOCK_TTL=1h\n", // its warning comes before the pins are written
+		}
+		inFolderWith(t, files)
+		messages := &editor{file: name}
+		exit := cli.Main(strings.Fields("compare gate.yaml "+flags), clitest.Env(io.Discard, messages))
+		if exit != cli.ExitUsage || !strings.Contains(messages.String(), "has changed since it was read") || contentsOf(t, name) != files[name]+addedLine {
+			t.Errorf("%s: exit %d: %s", flags, exit, messages)
+		}
 	}
 }
