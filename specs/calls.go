@@ -72,6 +72,9 @@ type Call struct {
 	// that inspect or release that object.
 	NotAcquiredBy []string `yaml:"not-acquired-by"`
 
+	// ReleasedWithObject is set if that object's destructor releases the lock.
+	ReleasedWithObject *AutoRelease `yaml:"released-with-object"`
+
 	// CreatedBy is for a method of a lock object. It lists the methods that return such an object, whose
 	// own methods that do not acquire it are then in NotAcquiredBy.
 	CreatedBy []string `yaml:"created-by"`
@@ -80,6 +83,12 @@ type Call struct {
 	LastResort bool `yaml:"last-resort"`
 	// Session marks a call that is no lock, but sets a value for many.
 	Session bool `yaml:"session"`
+}
+
+// An AutoRelease describes a lock that ends with the last reference to its object.
+type AutoRelease struct {
+	UnlessFalse LeaseArgument `yaml:"unless-false"` // the argument that turns it off
+	Doubt       *Uncovered    `yaml:"doubt"`        // about a call whose object is gone before the work begins
 }
 
 // An ArgumentSign is the start of an argument that is typical of a library.

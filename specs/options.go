@@ -45,6 +45,11 @@ type Option struct {
 
 	// PerJob marks an option that each job has a value of, which overrides a default.
 	PerJob *PerJob `yaml:"per-job"`
+	// Shared names what has the option for all locks, such as a server. A part of a file that lacks it gets
+	// that value, and not the default.
+	Shared string `yaml:"shared"`
+	// Structure lists the product's own sections, which divide one configuration and not several locks.
+	Structure []string `yaml:"-"`
 
 	// Generic marks a name that other software uses too. In a file it counts only at the
 	// top level, beside another option, or below a key that mentions a lock or one of Sections.
@@ -75,9 +80,9 @@ var optionsText string
 
 // An optionGroup holds the settings of some products.
 type optionGroup struct {
-	Entries, Sections []string
-	Options           []Option
-	Watchdog          *Watchdog
+	Entries, Sections, Structure []string
+	Options                      []Option
+	Watchdog                     *Watchdog
 }
 
 var optionsByEntry = sync.OnceValue(func() map[string]optionGroup {
@@ -88,7 +93,7 @@ var optionsByEntry = sync.OnceValue(func() map[string]optionGroup {
 	all := map[string]optionGroup{}
 	for _, g := range groups {
 		for i := range g.Options {
-			g.Options[i].Sections = g.Sections
+			g.Options[i].Sections, g.Options[i].Structure = g.Sections, g.Structure
 		}
 		for _, name := range g.Entries {
 			all[name] = g

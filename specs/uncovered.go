@@ -16,8 +16,11 @@ type Uncovered struct {
 	// Beside is for a name that other libraries have too. The file must also have one of these.
 	Beside []string `yaml:"beside"`
 	Does   string   `yaml:"does"` // completes a sentence that begins with the name
+	// OfServer marks a setting that no other software has, so that it counts at the end of any key.
+	OfServer bool `yaml:"of-server"`
 
 	Affects Guarantee `yaml:"affects"` // it is a doubt only in a check of this; empty for any
+	Faults  []string  `yaml:"faults"`  // and only in a check with one of these; empty for any
 	// Defaults lists the values with which it changes nothing.
 	Defaults []string `yaml:"defaults"`
 

@@ -90,6 +90,7 @@
   source: leandromoreira/redlock-rb lib/redlock/client.rb
   uncovered:
     - {<<: *retry-delay, names: [retry_delay, retry_jitter], beside: [Redlock]}
+    - {names: [redis_timeout], beside: [Redlock], does: changes how long an attempt waits for each node in turn, affects: safety, flag: max-wait, defaults: ["0.1"]}
 
 - entries: [zookeeper, curator]
   source: apache/curator recipes/locks/InterProcessReadWriteLock.java
@@ -100,3 +101,28 @@
   source: python-zk/kazoo kazoo/recipe/lock.py
   uncovered:
     - {<<: *read-lock, names: [ReadLock], beside: []}
+
+- entries: [pg-advisory, pg-advisory-same-session, pg-advisory-pooled, shedlock-jdbc, row-lease, row-lease-in-store, row-lease-plain-check, liquibase]
+  source: "PostgreSQL manual, Write Ahead Log: Settings"
+  uncovered:
+    - &lost-commits
+      names: [synchronous_commit]
+      of-server: true
+      does: lets a restart of the database lose its last commits
+      affects: safety
+      faults: [restart]
+      defaults: ["on", "true", "yes", "1", remote_write, remote_apply, local]
+      advice: set it to on
+    - names: [synchronous_commit]
+      of-server: true
+      does: lets a commit return before a standby has it
+      affects: safety
+      faults: [failover]
+      defaults: ["on", "true", "yes", "1", remote_write, remote_apply]
+      flag: replication
+      value: asynchronous
+
+- entries: [mysql, shedlock-jdbc, row-lease, row-lease-in-store, row-lease-plain-check, liquibase]
+  source: MySQL manual, InnoDB Startup Options and System Variables
+  uncovered:
+    - {<<: *lost-commits, names: [innodb_flush_log_at_trx_commit], defaults: ["1", "3"], advice: set it to 1}

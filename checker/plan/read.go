@@ -13,12 +13,12 @@ import (
 	"lockcheck/checker/request"
 )
 
-// Doubts are the ways in which a program may differ from what was read of its files. They travel in
-// the Unsettled of a request, so that a table reads its files once, and no cell can skip them.
+// Doubts are the ways in which a program may differ from the request that its files give: their other
+// readings, and what they leave open. They travel in the Unsettled of a request, so that a table reads its
+// files once, and no cell can skip them.
 type Doubts struct {
-	Target             *Target
-	Flags, LoopOptions map[string]string // that were read
-	All                []options.Doubt
+	Target *Target
+	*options.Settings
 }
 
 // DoubtsOf returns the doubts that a request has yet to settle, or nil.
@@ -52,8 +52,8 @@ func (t *Target) Read(req request.Request) (request.Request, error) {
 		return req, configError(&req, files, err)
 	}
 	read := withOptions(req, settings)
-	if settings.Doubts != nil {
-		read.Unsettled = &Doubts{Target: t, Flags: settings.Flags(), LoopOptions: settings.LoopOptions, All: settings.Doubts}
+	if settings.HasAlternatives() {
+		read.Unsettled = &Doubts{t, settings}
 	}
 	return read, nil
 }

@@ -50,20 +50,20 @@ func TestEveryProductHasValidOptions(t *testing.T) {
 func TestConfig(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ product, text, ttl, want string }{
-		{"redisson", "\ufeffa: secret\r\nlockWatchdogTimeout: '9000'\r\n", "", "--ttl 9s\nc:2: lockWatchdogTimeout 9000 is --ttl 9s"},
-		{"redisson", "secret.lock-watchdog-timeout=9000", "", "--ttl 9s\n"},
+		{"redisson", "\ufeffa: secret\r\nlockWatchdogTimeout: '9000'\r\n", "", "--ttl 9s\nchecks the lock at c:2\nc:2: lockWatchdogTimeout 9000 is --ttl 9s"},
+		{"redisson", "app.lock-watchdog-timeout=9000", "", "--ttl 9s\n"},
 		{"redisson", "a: &t 9000\nLOCK_WATCHDOG_TIMEOUT: *t\n---\nlockWatchdogTimeout: PT9S", "", "--ttl 9s\n"},
-		{"redisson", "lockWatchdogTimeout: 1\n---\nlockWatchdogTimeout: 2", "", "c:3: lockWatchdogTimeout 2 conflicts with c:1:"},
+		{"redisson", "lockWatchdogTimeout: 1\n---\nlockWatchdogTimeout: 2", "", "--ttl 1ms\nchecks 2 locks, at c:1 and c:3\n"},
 		{"redisson", "lockWatchdogTimeout: ${secret}", "", "c:1: lockWatchdogTimeout is an unresolved placeholder"},
-		{"redisson", "lockWatchdogTimeout: ${secret:1}", "5s", "--ttl 5s\nc:1: lockWatchdogTimeout is overridden"},
+		{"redisson", "lockWatchdogTimeout: ${secret:1}", "5s", "--ttl 5s\nchecks the lock at c:1\nc:1: lockWatchdogTimeout is overridden"},
 		{"redisson", "lockWatchdogTimeout: secret", "", "c:1: lockWatchdogTimeout: want a number of ms"},
 		{"redisson", "lockWatchdogTimeout:", "", "c:1: lockWatchdogTimeout: want"},
 		{"redisson", "", "", "c: no option found"},
 		{"symfony", "cache: {ttl: 900}\nblock: {ttl: 900}\nlock: {ttl: 9}", "", "--ttl 9s\n"},
 		{"curator", "server.servlet.session.timeout=30m", "", "c: no option found"},
-		{"bullmq", `{"lockRenewTime": 500}`, "", "--renew 500ms\nc:1: lockRenewTime 500 is --renew 500ms\nc does not set lockDuration"},
+		{"bullmq", `{"lockRenewTime": 500}`, "", "--renew 500ms\nchecks the lock at c:1\nc:1: lockRenewTime 500 is --renew 500ms\nnothing sets lockDuration"},
 		{"k8s", "args: [--leader-elect, --leader-elect-lease-duration, 20s]", "", "--lease-duration 20s\n"},
-		{"k8s", "args: [--leader-elect]", "", "c: no option found"},
+		{"k8s", "args: [--leader-elect]", "", "\nchecks the lock at c:1"},
 		{"k8s", "{leaderElect: false, leaseDuration: 20s}", "", "c:1: leaderElect: must be true, because without it there is no lock"},
 		{"patroni", "watchdog: {mode: required, safety_margin: -1}", "", "--safety-margin ttl/2 --watchdog on\n"},
 	} {

@@ -35,7 +35,7 @@ func TestConfigWithOtherNames(t *testing.T) {
 		"{lock: {ttl: 7s}, dhcp: {lease: 1h}}":                  "ttl=7s",
 		"lock: {ttl: 7s, heartbeat: 2s, skew: 1s, backoff: 3s}": "ttl=7s",
 		"lock: {ttl: 7s, port: 6379}":                           "ttl=7s",
-		"lock: {ttl: 7s, lease: 9s}":                            "conflicts with",
+		"lock: {ttl: 7s, lease: 9s}":                            "ttl=7s",
 		"lock: {lifespan: 7s, heartbeat: 2s}":                   "lifespan is not a setting of the model, but may be meant as ttl",
 		"lock: {hold_ms: 7000, heartbeat: 2s}":                  "may be meant as ttl",
 		"lock: {ttl: 7s, extend_every: 2s}":                     "may be meant as heartbeat",

@@ -32,6 +32,18 @@ type Source struct {
 	Notation Notation
 }
 
+// PartsOrigin begins the line of [Report.Origins] that names the parts of the files which were checked.
+const PartsOrigin = "checks "
+
+// CheckedParts returns the words for those parts, or "" if no file was read, and the other Origins.
+func (r *Report) CheckedParts() (parts string, others []string) {
+	i := slices.IndexFunc(r.Origins, func(line string) bool { return strings.HasPrefix(line, PartsOrigin) })
+	if i < 0 {
+		return "", r.Origins
+	}
+	return strings.TrimPrefix(r.Origins[i], PartsOrigin), slices.Concat(r.Origins[:i], r.Origins[i+1:])
+}
+
 // Notation is the way in which a file writes a duration.
 type Notation struct {
 	Form          Form
@@ -114,8 +126,7 @@ func formatClock(d time.Duration) string {
 	return text
 }
 
-// SourceError is an error about the settings in files, such as a value that the product
-// rejects or two that conflict.
+// SourceError is an error about the settings in files, such as a value that the product rejects.
 type SourceError struct {
 	// Sources holds at least one place. The first is the likeliest one to need a change.
 	Sources []Source
@@ -178,11 +189,15 @@ const (
 	KustomizePlace = ", for Kustomize" // it decides whether a patch applies
 )
 
+// SchemaKind is the kind of resource that describes the fields of others, and sets none.
+const SchemaKind = "CustomResourceDefinition"
+
 // The versions of a suite's pins that added a kind of place.
 const (
 	PinsLeases    = 2 // the leases of lock calls
 	PinsAllLocks  = 3 // locks without a lease, and those of source files that no check reads
 	PinsArguments = 4 // options among a call's arguments, the keys of locks, and the entries of kustomizations
+	PinsTried     = 5 // the places of loaded files; also, each ignored value has passed a trial, or the user has confirmed it
 )
 
 // A Doubt is the line of a gap about config files, and the places that it is about. A place without a
@@ -190,6 +205,13 @@ const (
 type Doubt struct {
 	Text   string
 	Places []Place
+	// Ignores has the File and Key of each pin that must be ignored to settle it, even one that is read.
+	Ignores []Occurrence
+}
+
+// IsSettledBy reports whether an occurrence is one of the doubt's Ignores.
+func (d Doubt) IsSettledBy(o Occurrence) bool {
+	return slices.ContainsFunc(d.Ignores, func(pin Occurrence) bool { return pin.File == o.File && pin.Key == o.Key })
 }
 
 // IsAbout reports whether an occurrence is at one of the doubt's places.
@@ -203,8 +225,13 @@ type Occurrence struct {
 	// Key is the path of keys, with the resource before it and the enclosing conditions after it.
 	Key  string
 	Line int
-	// Value changes when the place's value does. It is a digest unless that is surely no secret.
+	// Value changes when the place's value does. It is a digest unless it is a plain one, and never covers a secret.
 	Value string
+	// HadValue reports whether the value in a pin before [PinsTried] stands for today's. It may be nil.
+	HadValue func(stored string) bool
+	HasValue bool // a check could try it
+	// Constant is the option's name if the place is a constant that its file uses, so that the rest of its name means nothing.
+	Constant string
 	// Group is equal for selected places whose keys differ only in the option's name. It may be empty.
 	Group string
 
@@ -217,7 +244,8 @@ type Occurrence struct {
 	InLockCall, IsLock bool
 	LockKey            string // of that call, as a result shows it, or ""
 	// InLayer says that its file is no source code or script, so that it may override another one.
-	InLayer bool
+	InLayer  bool
+	IsLoaded bool // no check names its file, but another file loads that
 	// Selectors holds the PATHs of FILE#PATH with which a check may select it, the best first.
 	Selectors []string
 	Since     int // the first version of pins that has its kind, such as [PinsLeases]; 0 for all

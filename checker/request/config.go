@@ -5,6 +5,7 @@ type ConfigFile struct {
 	Name string // its extension selects the format
 	Text []byte // if nil, the named file is read
 	// Selector is the PATH of FILE#PATH, which selects a subtree, document, profile or job.
+	// With the prefix "not:", it leaves that out.
 	// Without it and Text, Name may be FILE#PATH.
 	Selector string
 	// Pins says, by [report.Occurrence.Key], whether the program reads a place. It is nil unless a

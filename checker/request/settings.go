@@ -78,7 +78,7 @@ var Settings = []*Setting{
 	{Flag: "config", Scope: Resolved, field: func(r *Request) any { return &r.Config }},
 	{
 		Flag: "config", Key: "config", Commands: single | Table, Scope: Resolved, field: func(r *Request) any { return &r.ConfigFiles },
-		Help: "read the product's options from a deployed or source `FILE`, or FILE#PATH for a part (a later one overrides; - is stdin)", Want: "the name of a file",
+		Help: "read the product's options from a deployed or source `FILE`, or FILE#PATH for one part, or FILE#not:PATH to leave it out (- is stdin)", Want: "the name of a file",
 	},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Params }},
 	{Flag: "clients", Scope: Result, field: func(r *Request) any { return &r.AnyClients }}, // front ends take it as a parameter

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"lockcheck/checker"
-	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -17,14 +16,8 @@ var (
 	Models          = models
 	DependsOn       = dependsOn
 	GapOf           = gapOf
-	WithChanges     = withChanges
 	GatedPart       = gatedPart
 )
-
-// Adopt is [configDoubts.adopt] for a request without further doubts.
-func Adopt(req request.Request, lock *options.Doubt) request.Request {
-	return (&configDoubts{new(plan.Doubts)}).adopt(req, lock)
-}
 
 // GapsWithoutValues returns the gaps of [configDoubts.withoutValues].
 func GapsWithoutValues(doubts *plan.Doubts, req request.Request) []checker.Gap {

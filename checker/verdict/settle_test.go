@@ -7,12 +7,10 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
-	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -43,6 +41,9 @@ func TestUncoveredNameIsADoubtOnlyInTheChecksThatItAffects(t *testing.T) {
 	}
 	for _, feature := range specs.AllUncovered() {
 		product, name := feature.Entries[len(feature.Entries)-1], feature.Names[0]
+		if feature.Faults != nil {
+			continue // see TestServerSettingIsADoubtOnlyUnderItsFaults
+		}
 		for guarantee, req := range checks {
 			if got := doubts(t, product, name, feature.Beside, req); got != (guarantee == feature.Affects) {
 				t.Errorf("%s affects %s, but a check of %s doubts it: %v", name, feature.Affects, guarantee, got)
@@ -55,6 +56,23 @@ func TestUncoveredNameIsADoubtOnlyInTheChecksThatItAffects(t *testing.T) {
 		req.Params = map[string]string{feature.Flag: cmp.Or(feature.Value, "1s")}
 		if doubts(t, product, name, feature.Beside, req) {
 			t.Errorf("%s is still a doubt with --%s", name, feature.Flag)
+		}
+	}
+}
+
+func TestServerSettingIsADoubtOnlyUnderItsFaults(t *testing.T) {
+	synchronous := map[string]string{"replication": "synchronous"}
+	for _, c := range []struct {
+		req  request.Request
+		want bool
+	}{
+		{request.Request{Faults: "pause"}, false},
+		{request.Request{Faults: "pause,restart"}, true},
+		{request.Request{Faults: "failover"}, false}, // the model's default loses commits too
+		{request.Request{Faults: "failover", Params: synchronous}, true},
+	} {
+		if got := doubts(t, "pg-advisory", "synchronous_commit", nil, c.req); got != c.want {
+			t.Errorf("--faults %s with %v: got %t", c.req.Faults, c.req.Params, got)
 		}
 	}
 }
@@ -85,18 +103,6 @@ func TestOnlyItsOwnFlagModelsAFeature(t *testing.T) {
 		if got := verdict.Models(p, feature); got != want {
 			t.Errorf("%+v: got %t", feature, got)
 		}
-	}
-}
-
-func TestEachOtherValueIsAGapInFigures(t *testing.T) {
-	otherValue := options.Doubt{Why: "it may be 5s", Flags: map[string]string{"ttl": "5s"}}
-	withoutValue := options.Doubt{Why: "it is about another guarantee"} // Settle has judged that one
-	p := fencedPlan(t)
-	p.Doubts = &plan.Doubts{All: []options.Doubt{otherValue, withoutValue, otherValue}}
-
-	gaps := plantest.Must(verdict.ForFigures(p)).Request.Gaps
-	if !slices.Equal(gaps, []checker.Gap{verdict.GapOf(&otherValue)}) {
-		t.Errorf("got %v", gaps)
 	}
 }
 

@@ -1,15 +1,15 @@
 package verdict_test
 
 import (
+	"fmt"
 	"maps"
-	"slices"
+	"regexp"
 	"strings"
 	"testing"
 
 	"lockcheck/checker"
 	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
-	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
@@ -29,16 +29,20 @@ invariant "grant-exclusion" OUTCOME = overlap -> n != 2;
 
 const shortSearch = 50
 
-// withOtherOutcomes returns a request for one outcome of [chosenOutcome], with a doubt for each of some
-// others. "loss" is the value of a second lock, and "loss?" one that the program may get.
-func withOtherOutcomes(target *plan.Target, own, others string) request.Request {
-	read := map[string]string{"outcome": own}
-	doubts := &plan.Doubts{Target: target, Flags: read}
-	for _, other := range strings.Fields(others) {
-		value, isUncertain := strings.CutSuffix(other, "?")
-		doubts.All = append(doubts.All, options.Doubt{Why: other, Flags: map[string]string{"outcome": value}, IsCertain: !isUncertain})
+// withOtherOutcomes returns the request of a file with a part for each outcome of [chosenOutcome].
+func withOtherOutcomes(target *plan.Target, outcomes string) request.Request {
+	var text strings.Builder
+	for i, outcome := range strings.Fields(outcomes) {
+		fmt.Fprintf(&text, "lock%d: {outcome: %s}\n", i, outcome)
 	}
-	return request.Request{Params: read, Unsettled: doubts, Limits: request.Limits{MaxStates: shortSearch}}
+	req := request.Request{ConfigFiles: []request.ConfigFile{{Name: "a.yaml", Text: []byte(text.String()), Pins: map[string]bool{}}}}
+	req.MaxStates = shortSearch
+	return plantest.Must(target.Read(req))
+}
+
+// outcomesIn returns those that some gaps are about.
+func outcomesIn(gaps []checker.Gap) string {
+	return strings.Join(regexp.MustCompile(`overlap|loss|long|no value`).FindAllString(reasonsOf(gaps), -1), " ")
 }
 
 func reasonsOf(gaps []checker.Gap) string {
@@ -49,44 +53,37 @@ func reasonsOf(gaps []checker.Gap) string {
 	return strings.Join(reasons, " ")
 }
 
-func TestSettleChecksTheOtherValues(t *testing.T) {
+func TestSettleChecksEveryPart(t *testing.T) {
 	noGate := func(*request.Request) {}
 	keepsData := func(r *request.Request) { r.MustKeepData = true }
 	mustHold := func(name string) verify.Option { return func(r *request.Request) { r.MustHold = []string{name} } }
 
 	target := plan.FromText("test.murphi", chosenOutcome)
 	for name, c := range map[string]struct {
-		gate          verify.Option
-		own, others   string
-		checked, gaps string
+		gate                 verify.Option
+		parts, checked, gaps string
 	}{
-		"values that pass":                   {noGate, "safe", "safe safe?", "safe", ""},
-		"a second lock fails":                {noGate, "safe", "loss", "loss", ""},
-		"a possible value fails":             {noGate, "safe", "loss?", "safe", "loss?"},
-		"only a sure failure is the result":  {noGate, "safe", "loss? long overlap", "overlap", "loss? long"},
-		"a second lock is undecided":         {noGate, "safe", "long", "safe", "long"},
-		"a possible value is invalid":        {noGate, "safe", "nonsense?", "safe", "nonsense?"},
-		"a second lock is invalid":           {noGate, "safe", "nonsense", "nonsense", ""},
-		"an UNSAFE stays":                    {noGate, "overlap", "loss", "overlap", ""},
-		"a failure beats an undecided check": {noGate, "long", "loss", "loss", ""},
+		"all pass":              {noGate, "safe safe", "safe", ""},
+		"a later part fails":    {noGate, "safe loss", "safe", "loss"},
+		"the first part fails":  {noGate, "loss safe", "safe", "loss"},
+		"several fail":          {noGate, "safe loss long overlap", "safe", "loss long overlap"},
+		"a part is undecided":   {noGate, "safe long", "safe", "long"},
+		"all fail":              {noGate, "overlap loss", "overlap", ""},
+		"none is known to pass": {noGate, "loss long", "long", "no value"},
 
-		"own lesser harm hides no loss":      {keepsData, "overlap", "loss", "loss", ""},
-		"another lesser harm hides no loss":  {keepsData, "safe", "overlap loss", "loss", ""},
-		"a possible loss is a gap":           {keepsData, "overlap", "loss?", "overlap", "loss?"},
-		"a possible lesser harm is no gap":   {keepsData, "overlap", "overlap?", "overlap", ""},
-		"a lesser harm is still no SAFE":     {keepsData, "safe", "overlap", "overlap", ""},
-		"a lesser harm does not hide my own": {keepsData, "loss", "overlap", "loss", ""},
-		"the own loss stays":                 {keepsData, "loss", "loss?", "loss", "loss?"},
+		"a lesser harm hides no loss":        {keepsData, "overlap loss", "overlap", "loss"},
+		"nor does it in another part":        {keepsData, "safe overlap loss", "safe", "loss"},
+		"a lesser harm is still no SAFE":     {keepsData, "safe overlap", "safe", "overlap"},
+		"a lesser harm in all is the result": {keepsData, "overlap overlap", "overlap", ""},
+		"a loss in all is the result":        {keepsData, "loss loss", "loss", ""},
 
-		"the expected property fails":         {mustHold("grant-exclusion"), "loss", "overlap", "overlap", ""},
-		"only an unexpected property fails":   {mustHold("no-stale-write"), "overlap", "overlap?", "overlap", ""},
-		"the check lacks the expected one":    {mustHold("recoverable"), "overlap", "loss", "overlap", ""},
-		"the expected property already fails": {mustHold("grant-exclusion"), "overlap", "loss", "overlap", ""},
+		"the expected property fails":      {mustHold("grant-exclusion"), "loss overlap", "loss", "overlap"},
+		"the check lacks the expected one": {mustHold("recoverable"), "overlap loss", "overlap", ""},
 	} {
-		req := withOtherOutcomes(target, c.own, c.others)
+		req := withOtherOutcomes(target, c.parts)
 		c.gate(&req)
 		settled := verdict.Settle(req)
-		if checked, gaps := settled.Params["outcome"], reasonsOf(settled.Gaps); checked != c.checked || gaps != c.gaps {
+		if checked, gaps := settled.Params["outcome"], outcomesIn(settled.Gaps); checked != c.checked || gaps != c.gaps {
 			t.Errorf("%s: it checks %q with the gaps %q, want %q with %q", name, checked, gaps, c.checked, c.gaps)
 		}
 	}
@@ -97,8 +94,8 @@ func TestPlanAndGateSeeTheSameDoubts(t *testing.T) {
 	for _, c := range []struct {
 		others string
 		want   checker.Verdict
-	}{{"", checker.Safe}, {"safe?", checker.Safe}, {"loss?", checker.Incomplete}, {"loss", checker.Unsafe}} {
-		req := withOtherOutcomes(target, "safe", c.others)
+	}{{"safe", checker.Safe}, {"safe safe", checker.Safe}, {"safe loss", checker.Incomplete}, {"overlap loss", checker.Unsafe}} {
+		req := withOtherOutcomes(target, c.others)
 		verdict := plantest.Must(plantest.Verdict(t.Context(), plantest.Must(verdict.Plan(target, req)))).Result.Verdict
 		if doubts := verify.Doubts(target, req); verdict != c.want || (doubts != nil) != (c.want == checker.Incomplete) {
 			t.Errorf("beside %q: %s with the doubts %v, want %s", c.others, verdict, doubts, c.want)
@@ -109,13 +106,27 @@ func TestPlanAndGateSeeTheSameDoubts(t *testing.T) {
 	}
 }
 
-func TestResultAboutAnotherLockSaysSo(t *testing.T) {
-	other := options.Doubt{Why: "a.py:2: a second lock", Flags: map[string]string{"ttl": "5s"}, Sources: []report.Source{{File: "a.py", Line: 2}}}
-	req := verdict.Adopt(request.Request{Origins: []string{"a.py:1", other.Echo()}}, &other)
+func TestResultSaysWhichPartItIsAbout(t *testing.T) {
+	target := plan.FromText("test.murphi", chosenOutcome)
+	for parts, want := range map[string]string{
+		"loss safe":    "the figures are for a.yaml:2 (lock1) with outcome safe; a SAFE must hold for the other values too",
+		"overlap loss": "the result is about a.yaml:1 (lock0) with outcome overlap; it also fails with the other values",
+	} {
+		req := verdict.Settle(withOtherOutcomes(target, parts))
+		others := strings.Join(req.Origins[2:], "\n")
+		if req.Origins[1] != want || strings.Contains(others, "the figures") || len(req.Sources) != 1 || req.Sources[0].Value != req.Params["outcome"] {
+			t.Errorf("%s: got %q from %v", parts, req.Origins, req.Sources)
+		}
+	}
+}
 
-	want := []string{"a.py:2: a second lock; the result is about that lock, because it fails first: --ttl 5s", "a.py:1"}
-	if !slices.Equal(req.Origins, want) || len(req.Sources) != 1 {
-		t.Errorf("got %q from %v", req.Origins, req.Sources)
+func TestEachOtherValueIsAGapInFigures(t *testing.T) {
+	target := plan.FromText("test.murphi", chosenOutcome)
+	for parts, want := range map[string]string{"overlap overlap": "", "overlap loss": "loss"} {
+		p := plantest.Must(verdict.Plan(target, withOtherOutcomes(target, parts)))
+		if got := outcomesIn(plantest.Must(verdict.ForFigures(p)).Request.Gaps); got != want || p.Request.Gaps != nil {
+			t.Errorf("%s: got the gaps %q", parts, got)
+		}
 	}
 }
 
@@ -125,22 +136,22 @@ func TestOtherValuesKeepWhatACellHasChanged(t *testing.T) {
 	cell := map[string]string{"ttl": "30s", "renew": "10s", "nodes": "5", "clients": "3"}
 
 	want := map[string]string{"ttl": "5s", "nodes": "5", "margin": "1s", "clients": "3"}
-	if got := verdict.WithChanges(cell, read, other); !maps.Equal(got, want) {
+	if got := options.WithChanges(cell, read, other); !maps.Equal(got, want) {
 		t.Errorf("got %v", got)
 	}
 }
 
 func TestDoubtWithoutValuesIsAGapOnlyInTheChecksThatItAffects(t *testing.T) {
 	target := plantest.Must(plan.Library("redis"))
-	doubts := &plan.Doubts{Target: target, All: []options.Doubt{
+	doubts := &plan.Doubts{Target: target, Settings: &options.Settings{Doubts: []options.Doubt{
 		{Why: "any"},
 		{Why: "safety", Affects: specs.Safety},
 		{Why: "margin", Affects: specs.Safety, Feature: &specs.Uncovered{Flag: "ttl"}},
 		{Why: "recovery", Affects: specs.Recovery},
 		{Why: "takeover", Affects: specs.TakeoverTime},
 		{Why: "expiry", Affects: specs.Expiry},
-		{Why: "known", Flags: map[string]string{}}, // a search judges this one
-	}}
+		{Why: "known", Values: options.Values{Flags: map[string]string{}}}, // a search judges this one
+	}}}
 	for flags, want := range map[string]string{
 		"--pause 1s":          "any safety margin",
 		"--pause 1s --ttl 9s": "any safety",
@@ -160,7 +171,9 @@ func TestDoubtWithoutValuesIsAGapOnlyInTheChecksThatItAffects(t *testing.T) {
 func TestDoubtAboutTheTakeoverReplacesItsTime(t *testing.T) {
 	target := plantest.Must(plan.Library("redis"))
 	for affects, replaces := range map[specs.Guarantee]bool{specs.TakeoverTime: true, specs.Expiry: true, specs.Recovery: false} {
-		doubts := &plan.Doubts{Target: target, All: []options.Doubt{{Why: "first", Affects: affects}, {Why: "second", Affects: affects}}}
+		settings, _ := options.Vocabulary{}.Translate(nil)
+		settings.Doubts = []options.Doubt{{Why: "first", Affects: affects}, {Why: "second", Affects: affects}}
+		doubts := &plan.Doubts{Target: target, Settings: settings}
 		req := verify.NewRequest(plantest.Flags("--pause 1s"))
 		req.Unsettled = doubts
 		req = verdict.Settle(req)
@@ -186,22 +199,8 @@ func TestOnlyAGateOnDataAlsoRequiresTheTakeover(t *testing.T) {
 
 func TestResolveSettlesTheDoubts(t *testing.T) {
 	target := plan.FromText("test.murphi", chosenOutcome)
-	req := plantest.Must(verdict.Resolve(target, withOtherOutcomes(target, "safe", "loss?")))
-	if req.Unsettled != nil || reasonsOf(req.Gaps) != "loss?" {
+	req := plantest.Must(verdict.Resolve(target, withOtherOutcomes(target, "safe loss")))
+	if req.Unsettled != nil || outcomesIn(req.Gaps) != "loss" {
 		t.Errorf("got the gaps %v, and %v is unsettled", req.Gaps, req.Unsettled)
-	}
-}
-
-func TestValuesThatCannotBeMixedCountAlone(t *testing.T) {
-	target := plan.FromText("test.murphi", chosenOutcome)
-	for _, c := range []struct{ mixed, alone, gaps string }{
-		{"nonsense?", "safe", ""}, {"nonsense?", "loss", "nonsense?"}, {"nonsense?", "nonsense", "nonsense?"},
-		{"safe?", "loss", ""}, {"loss?", "safe", "loss?"},
-	} {
-		req := withOtherOutcomes(target, "safe", c.mixed)
-		plan.DoubtsOf(&req).All[0].Alone = map[string]string{"outcome": c.alone}
-		if got := reasonsOf(verdict.Settle(req).Gaps); got != c.gaps {
-			t.Errorf("%+v: got the gaps %q", c, got)
-		}
 	}
 }

@@ -14,27 +14,6 @@ import (
 	"lockcheck/checker/verdict"
 )
 
-// A Job is a scheduled job or function in a request's config files, or the default of all jobs.
-type Job struct {
-	Name        string               // "job nightly" or "default"
-	ConfigFiles []request.ConfigFile // with the selectors that check it
-}
-
-// Jobs returns the jobs that need a check each. It returns nil if one check covers the request's
-// files, or if their selectors already choose a job.
-func Jobs(t *plan.Target, req request.Request) (all []Job, err error) {
-	settings, files := readerOf(t, req)
-	if settings == nil {
-		return nil, nil
-	}
-
-	jobs, err := settings.Jobs(files)
-	for _, job := range jobs {
-		all = append(all, Job{job.Name, job.Files})
-	}
-	return all, err
-}
-
 // WithoutLines returns a request's config files with a key path in place of each line selector,
 // which would select something else after an edit. It fails if no path reads the same settings.
 func WithoutLines(t *plan.Target, req request.Request) ([]request.ConfigFile, error) {
@@ -75,11 +54,11 @@ func resolveWithFiles(t *plan.Target, req request.Request, files []options.File)
 // SearchOptions is like [Target.Occurrences], but stops when ctx ends, and leaves out the files and
 // folders for which skip, if not nil, is true. The caveats name the files that may have more places.
 func SearchOptions(ctx context.Context, t *plan.Target, dir string, exclude []string, skip func(name string) bool, reqs ...request.Request) ([]report.Occurrence, report.CaveatList, error) {
-	var readings []options.Reading
+	var readings []options.Check
 	for _, req := range reqs {
 		settings, files := readerOf(t, req)
 		if settings != nil {
-			readings = append(readings, options.Reading{Settings: settings, Files: files})
+			readings = append(readings, options.Check{Settings: settings, Files: files})
 			continue
 		}
 		// The request has no files, or is invalid.
@@ -107,7 +86,7 @@ func Doubts(t *plan.Target, req request.Request) []report.Doubt {
 // so that the selector of one can replace that of the other.
 func readsSameSettings(a, b request.Request) bool {
 	sameLine := func(x, y report.Source) bool { return x.File == y.File && x.Line == y.Line }
-	return maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)
+	return len(a.Gaps) == len(b.Gaps) && maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)
 }
 
 // readerOf returns a request's config files, and the settings into which they can be read. Those

@@ -111,7 +111,7 @@ func Prove() Option {
 }
 
 // Config reads the product's options from a deployed file or source code. The path may be
-// FILE#PATH, which selects a subtree, document, profile or job.
+// FILE#PATH, which selects a subtree, document, profile or job, or FILE#not:PATH, which leaves one out.
 func Config(path string) Option {
 	return func(r *request.Request) { r.Config = path }
 }

@@ -2,6 +2,7 @@ package batch
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -38,25 +39,59 @@ func (g *pinGroup) predatesKeys(pin suite.Pin) bool {
 	return g.pinsVersion() < report.PinsArguments && !keepsOut
 }
 
-// isObsolete reports whether a pin ignores a sample, which is no longer a place.
+// isObsolete reports whether a pin is about a sample or a schema, which is no longer a place.
 func isObsolete(pin suite.Pin) bool {
-	return pin.Text != suite.Read && strings.Contains(pin.Key, "."+configfile.SampleKey+".")
+	isSample := pin.Text != suite.Read && strings.Contains(pin.Key, "."+configfile.SampleKey+".")
+	return isSample || strings.HasPrefix(pin.Key, report.SchemaKind+"/")
 }
 
-// hideSecrets renames the pins that have part of a password where today's places have ***. It changes the
-// suite's own list, so that no message prints the old names.
-func (g *pinGroup) hideSecrets(found []report.Occurrence) {
-	stored := g.stored()
+// migratePins gives the pins before [report.PinsTried] today's names and values, which cover no text that may
+// be a password. It changes the suite's own list, so that no message prints the old ones.
+func (g *pinGroup) migratePins(found []report.Occurrence) {
+	if g.pinsVersion() >= report.PinsTried {
+		return
+	}
+	isPlace := map[pinID]bool{}
 	for _, place := range found {
-		id := g.idOf(place)
-		before, after, isHidden := strings.Cut(id.key, "***")
-		i := slices.IndexFunc(g.gate.Pins, func(pin suite.Pin) bool {
-			hasSecret := strings.HasPrefix(pin.Key, before) && strings.HasSuffix(pin.Key, after) && !strings.Contains(pin.Key, "***")
-			return isHidden && pin.Protocol == g.protocol && pin.File == id.file && hasSecret
-		})
-		if i >= 0 && stored[id] == "" {
-			g.gate.Pins[i].Key = id.key
+		isPlace[g.idOf(place)] = true
+	}
+
+	var loaded []report.Occurrence
+	for _, place := range found {
+		id, hidesText := g.idOf(place), oldNames(place.Key)
+		i := slices.IndexFunc(g.gate.Pins, func(pin suite.Pin) bool { return pin.Protocol == g.protocol && idOfPin(pin) == id })
+		if i < 0 {
+			i = slices.IndexFunc(g.gate.Pins, func(pin suite.Pin) bool {
+				return pin.Protocol == g.protocol && pin.File == id.file && !isPlace[idOfPin(pin)] && hidesText(pin.Key)
+			})
 		}
+		if i < 0 {
+			continue
+		}
+
+		pin := &g.gate.Pins[i]
+		pin.Key = id.key
+		value, isOutside := strings.CutSuffix(strings.TrimPrefix(pin.Text, suite.Ignored+" "), outsideChecks)
+		if place.HadValue != nil && place.HadValue(value) {
+			pin.Text = strings.Replace(pin.Text, value, place.Value, 1)
+		}
+		if place.IsLoaded && isOutside { // no check read such a file
+			loaded = append(loaded, place)
+		}
+	}
+	g.gate.Pins = g.pinsWithout(loaded)
+}
+
+// clipped matches the end of a long condition, whose digest depends on the strings that it had.
+var clipped = regexp.MustCompile(`, [^,]*\.\.\. sha256:\w+`)
+
+// oldNames returns a test for the names that a place may have had, with text where it now has ***.
+func oldNames(key string) func(string) bool {
+	key = repetition.ReplaceAllString(key, "")
+	pattern := regexp.MustCompile("^" + strings.ReplaceAll(regexp.QuoteMeta(key), `\*\*\*`, ".*") + `(?: \(\d+\))?$`)
+	return func(old string) bool {
+		path, _, _ := strings.Cut(key, ", ")
+		return strings.Contains(key, "***") && (pattern.MatchString(old) || clipped.MatchString(old) && strings.HasPrefix(old, path+", "))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -27,9 +28,10 @@ type pinGroup struct {
 	protocol string
 	members  []int // indexes of the checks
 
-	skip    func(name string) bool // the files that the search for places leaves out
-	caveats report.CaveatList      // of the last such search
-	read    map[pinID]bool         // see setRead
+	skip        func(name string) bool // the files that the search for places leaves out
+	caveats     report.CaveatList      // of the last such search
+	read        map[pinID]bool         // see setRead
+	unconfirmed []suspect              // of the last update
 }
 
 // A pinID names a place by its file, relative to the suite, and its key.
@@ -97,6 +99,8 @@ func (g *pinGroup) withPins(files []request.ConfigFile, read map[pinID]bool) []r
 		for id, isRead := range read {
 			if id.file == name {
 				files[n].Pins[id.key] = isRead
+			} else { // it may load that file
+				files[n].Pins[options.PinOfOtherFile(path.Join(path.Dir(g.gate.File), id.file), id.key)] = isRead
 			}
 		}
 	}
@@ -171,7 +175,7 @@ func (g *pinGroup) applyPins(ctx context.Context, choice string) ([]report.Occur
 	if err != nil {
 		return nil, err
 	}
-	g.hideSecrets(found)
+	g.migratePins(found)
 	g.followMoves(found)
 
 	// That search guessed at the new places, so it must be repeated once they are decided.
@@ -227,7 +231,7 @@ func (g *pinGroup) decideNewPlaces(found []report.Occurrence, read map[pinID]boo
 // Each that has a value gets a [report.PinTrial].
 func (g *pinGroup) differences(ctx context.Context, found []report.Occurrence) (all []report.Difference) {
 	unmatched := g.stored()
-	trials := g.tryChanges(ctx, found)
+	trials := g.tryChanges(ctx, found, maxTrials)
 	add := func(id pinID, at report.Place, got string) {
 		all = append(all, report.Difference{
 			Severity: report.Error, From: "suite", Kind: "pin",
@@ -295,7 +299,8 @@ func (b *Batch) comparePins(ctx context.Context) (errs suite.ErrorList) {
 					b.pinWarnings = appendNew(b.pinWarnings, missingPinWarning(place, gate))
 				}
 			}
-			b.Comparison.Checks[first].Differences = group.differences(ctx, slices.DeleteFunc(found, group.predatesPlace))
+			b.Comparison.Checks[first].Differences = group.differences(ctx, slices.DeleteFunc(slices.Clone(found), group.predatesPlace))
+			group.doubtSuspects(group.suspects(ctx, found))
 		}
 	}
 	return errs

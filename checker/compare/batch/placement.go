@@ -1,12 +1,12 @@
 package batch
 
 import (
-	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -51,7 +51,7 @@ func (p *placer) placements(places []report.Occurrence) (all []placement, firstE
 	}
 	for _, i := range holders {
 		if slices.ContainsFunc(places, func(place report.Occurrence) bool { return place.Selected }) {
-			add(p.divided(placement{member: i, files: p.filesOf(i)}))
+			add(p.ifReadable(placement{member: i, files: p.filesOf(i)}))
 		}
 		for _, place := range places[:min(len(places), maxTrials)] {
 			if !place.Selected {
@@ -100,29 +100,12 @@ func (g *pinGroup) tryToRead(req request.Request) error {
 	return err
 }
 
-// divided returns a placement, or one for each of its locks if their values conflict.
-func (p *placer) divided(whole placement) ([]placement, error) {
-	err := p.tryToRead(p.requestOf(whole, p.read))
-	if err == nil {
-		return []placement{whole}, nil
-	}
-	conflict, isAboutValues := errors.AsType[*report.SourceError](err)
-	if !isAboutValues || len(conflict.Choices) < 2 {
+// ifReadable returns a list with a placement, or why its files are refused.
+func (p *placer) ifReadable(one placement) ([]placement, error) {
+	if err := p.tryToRead(p.requestOf(one, p.read)); err != nil {
 		return nil, err
 	}
-
-	var all []placement
-	for _, names := range conflict.Choices {
-		part := placement{member: whole.member, isCopy: whole.isCopy || all != nil}
-		for _, name := range names {
-			part.files = append(part.files, plan.SplitConfig(request.ConfigFile{Name: name}))
-		}
-		if slices.ContainsFunc(names, selectsLine.MatchString) || p.tryToRead(p.requestOf(part, p.read)) != nil {
-			return nil, err
-		}
-		all = append(all, part)
-	}
-	return all, nil
+	return []placement{one}, nil
 }
 
 // adding returns the placements for a file that no check has. Source code joins a check. An overlay gets
@@ -134,25 +117,22 @@ func (p *placer) adding(member int, isLayer bool) ([]placement, error) {
 		isOtherEnvironment := func(f request.ConfigFile) bool { return p.isSibling(f, own) }
 		joined = placement{member, append(slices.DeleteFunc(slices.Clone(own), isOtherEnvironment), added), true}
 	}
+	if isLayer && slices.ContainsFunc(own, func(f request.ConfigFile) bool { return options.IsVariant(f.Name, p.file) }) {
+		joined.files = slices.Insert(slices.Clone(own), 0, added) // it is their base
+	}
 	if p.tryToRead(p.requestOf(joined, p.read)) == nil {
 		return []placement{joined}, nil
 	}
-	return p.divided(placement{member, []request.ConfigFile{added}, true})
+	return p.ifReadable(placement{member, []request.ConfigFile{added}, true})
 }
 
 // isSibling reports whether f and the placer's file are variants of one of some files, as values-prod.yaml
 // and values-test.yaml are of values.yaml.
 func (p *placer) isSibling(f request.ConfigFile, files []request.ConfigFile) bool {
 	isBase := func(base request.ConfigFile) bool {
-		return isVariant(f.Name, base.Name) && isVariant(p.file, base.Name)
+		return options.IsVariant(f.Name, base.Name) && options.IsVariant(p.file, base.Name)
 	}
-	return !isVariant(p.file, f.Name) && slices.ContainsFunc(files, isBase)
-}
-
-func isVariant(name, base string) bool {
-	stem := func(name string) string { return strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)) }
-	rest, hasStem := strings.CutPrefix(stem(name), stem(base))
-	return hasStem && strings.IndexAny(rest, "-._") == 0
+	return !options.IsVariant(p.file, f.Name) && slices.ContainsFunc(files, isBase)
 }
 
 // selecting returns a copy of a check that selects a place which its selectors leave out.
@@ -162,6 +142,10 @@ func (p *placer) selecting(member int, place report.Occurrence) ([]placement, er
 	for _, selector := range place.Selectors {
 		var files []request.ConfigFile
 		for _, file := range own {
+			if strings.HasPrefix(file.Selector, options.Exclusion) && !p.isFile(file) {
+				files = append(files, file)
+				continue
+			}
 			sharesSelector := func(f request.ConfigFile) bool { return p.isFile(f) && f.Selector == file.Selector }
 			if p.isFile(file) || file.Selector != "" && slices.ContainsFunc(own, sharesSelector) {
 				file.Selector = selector
@@ -190,4 +174,12 @@ func (g *pinGroup) editOf(p placement) (_ suite.ConfigEdit, isNeeded bool) {
 		}
 	}
 	return edit, !slices.Equal(old, arguments(p.files))
+}
+
+// arguments returns config files as the user writes them: FILE or FILE#PATH.
+func arguments(files []request.ConfigFile) (names []string) {
+	for _, f := range files {
+		names = append(names, f.String())
+	}
+	return names
 }

@@ -16,7 +16,7 @@ import (
 // are new, or that are ignored and have changed to a value that fails. The batch cannot run afterwards.
 func (b *Batch) ConfigEdits(ctx context.Context, gate suite.Gate) (edits []suite.ConfigEdit) {
 	for _, group := range b.pinGroups(gate) {
-		found, differences := group.today(ctx)
+		found, differences := group.today(ctx, suite.Read)
 		isLeftIgnored := func(place report.Occurrence) bool {
 			return slices.ContainsFunc(differences, func(d report.Difference) bool { return d.Name == group.idOf(place).String() && !d.CanBeRead() })
 		}
@@ -48,7 +48,8 @@ func (g *pinGroup) withEdit(edits []suite.ConfigEdit, edit suite.ConfigEdit, p p
 }
 
 // today returns the places and their differences as a run of the gate finds them, or nil after an error.
-func (g *pinGroup) today(ctx context.Context) ([]report.Occurrence, []report.Difference) {
+// Unless the user's choice confirms them, the suspects count as new.
+func (g *pinGroup) today(ctx context.Context, choice string) ([]report.Occurrence, []report.Difference) {
 	if !g.gate.Pinned {
 		return nil, nil
 	}
@@ -58,6 +59,10 @@ func (g *pinGroup) today(ctx context.Context) ([]report.Occurrence, []report.Dif
 		return nil, nil
 	}
 	found = slices.DeleteFunc(found, g.predatesPlace)
+	g.unconfirmed = g.suspects(ctx, found)
+	if choice != suite.Ignored {
+		g.unpin(g.unconfirmed)
+	}
 	return found, g.differences(ctx, found)
 }
 
@@ -84,7 +89,7 @@ func (b *Batch) Repin(ctx context.Context, gate suite.Gate, choice string) (pins
 }
 
 func (g *pinGroup) repin(ctx context.Context, review *pinReview) (pins []suite.Pin, err error) {
-	_, differences := g.today(ctx)
+	_, differences := g.today(ctx, review.choice)
 	if review.choice == suite.Read { // an ignored value that now fails counts as new
 		g.gate.Pins = slices.DeleteFunc(slices.Clone(g.gate.Pins), func(pin suite.Pin) bool {
 			isItsChange := func(d report.Difference) bool { return d.Name == idOfPin(pin).String() && d.CanBeRead() }
@@ -97,10 +102,20 @@ func (g *pinGroup) repin(ctx context.Context, review *pinReview) (pins []suite.P
 	}
 
 	stored, doubts := g.stored(), g.doubts()
+	if !g.gate.Pinned {
+		g.unconfirmed = g.suspects(ctx, found)
+	}
+	if !g.gate.Pinned || review.choice == suite.Ignored {
+		doubts = withSuspects(doubts, g.unconfirmed)
+	}
 	review.noteDoubts(doubts, g.gate)
 	for _, place := range found {
 		id := g.idOf(place)
-		inDoubt := !place.Read && slices.ContainsFunc(doubts, func(d report.Doubt) bool { return d.IsAbout(place) })
+		settlesDoubt := slices.ContainsFunc(doubts, func(d report.Doubt) bool { return d.IsSettledBy(place) })
+		if settlesDoubt && review.choice == suite.Ignored {
+			place.Read = false
+		}
+		inDoubt := !place.Read && (settlesDoubt || slices.ContainsFunc(doubts, func(d report.Doubt) bool { return d.IsAbout(place) }))
 		awaitsAnswer := inDoubt && review.choice != suite.Ignored
 		isSettledDoubt := place.IsDoubt && !inDoubt
 		if isNew(place, stored[id]) && (awaitsAnswer || isSettledDoubt) {

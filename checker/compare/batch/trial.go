@@ -2,7 +2,6 @@ package batch
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -38,7 +37,8 @@ func (g *pinGroup) changes(found []report.Occurrence) (all []*change) {
 		i := slices.IndexFunc(all, func(c *change) bool { return c.file == place.File })
 		if i < 0 {
 			i = len(all)
-			all = append(all, &change{placer: placer{g, place.File, maps.Clone(g.read)}})
+			all = append(all, &change{placer: placer{g, place.File, map[pinID]bool{}}})
+			maps.Copy(all[i].read, g.read)
 		}
 		all[i].places = append(all[i].places, place)
 		all[i].read[g.idOf(place)] = true
@@ -56,10 +56,9 @@ func (g *pinGroup) changes(found []report.Occurrence) (all []*change) {
 	return all
 }
 
-// tryChanges returns the trial of each place that has a new or changed value.
-func (g *pinGroup) tryChanges(ctx context.Context, found []report.Occurrence) map[pinID]*report.PinTrial {
+// tryChanges returns the trial of each place that has a new or changed value. left bounds their searches.
+func (g *pinGroup) tryChanges(ctx context.Context, found []report.Occurrence, left int) map[pinID]*report.PinTrial {
 	trials := map[pinID]*report.PinTrial{}
-	left := maxTrials
 	for _, c := range g.changes(found) {
 		isRead := c.readPlaces(ctx)
 		var together *report.Compared
@@ -114,26 +113,10 @@ func (c *change) readPlaces(ctx context.Context) map[pinID]bool {
 	for _, place := range places {
 		isRead[c.idOf(place)] = place.Read
 	}
-
-	// The key that fills in a placeholder is a place only while no check has its file.
-	var sources []report.Source
-	for _, req := range requests {
-		if read, err := target.Read(req); err == nil {
-			sources = append(sources, read.Sources...)
-		}
-	}
-	for _, place := range c.places {
-		givesValue := func(s report.Source) bool { return c.isSourceAt(s, place) }
-		if _, isListed := isRead[c.idOf(place)]; !isListed {
-			isRead[c.idOf(place)] = slices.ContainsFunc(sources, givesValue)
-		}
-	}
 	return isRead
 }
 
-func (c *change) isSourceAt(s report.Source, place report.Occurrence) bool {
-	return s.File == c.file && s.Line == place.Line && strings.Contains(place.Key, s.Key)
-}
+const notAnOption = "lockcheck cannot read it as an option of this lock"
 
 // obstacle says why no check can read a place, or returns "".
 func (c *change) obstacle(place report.Occurrence, isRead map[pinID]bool) string {
@@ -141,7 +124,7 @@ func (c *change) obstacle(place report.Occurrence, isRead map[pinID]bool) string
 	case c.err != nil:
 		return phrase.OneLine(suiteText(&c.checks[c.members[0]], c.err))
 	case !isRead[c.idOf(place)]:
-		return "lockcheck cannot read it as an option of this lock"
+		return notAnOption
 	}
 	return ""
 }
@@ -149,18 +132,11 @@ func (c *change) obstacle(place report.Occurrence, isRead map[pinID]bool) string
 // try runs the checks that would read the places, and returns the worst result, or nil if there is none.
 func (c *change) try(ctx context.Context, read map[pinID]bool) (worst *report.Compared) {
 	trial := &suite.Suite{}
-	add := func(member int, req request.Request) {
-		check := c.checks[member]
-		check.Request, check.Caveats = req, nil
-		trial.Checks = append(trial.Checks, check)
-	}
 	for _, p := range c.placements {
-		add(p.member, c.requestOf(p, read))
-	}
-	for _, i := range c.members {
-		if req, isReplaced := c.withValuesAsFlags(i, read); isReplaced {
-			add(i, req)
-		}
+		check := c.checks[p.member]
+		check.Request, check.Caveats = c.requestOf(p, read), nil
+		check.Request.Gaps = nil // those about other ignored values
+		trial.Checks = append(trial.Checks, check)
 	}
 
 	// A baseline has no row for a trial, so a check without an expectation must keep the data.
@@ -187,26 +163,4 @@ func severity(c *report.Compared) int {
 		return 1
 	}
 	return 0
-}
-
-// withValuesAsFlags returns the request of a check in which the changed values replace those that they
-// conflict with, as an argument may replace a key. It reports false if there is no such conflict.
-func (c *change) withValuesAsFlags(member int, read map[pinID]bool) (_ request.Request, isReplaced bool) {
-	req := c.requestOf(placement{member: member, files: c.filesOf(member)}, read)
-	req.Params = maps.Clone(req.Params)
-	isChanged := func(s report.Source) bool {
-		isItsPlace := func(place report.Occurrence) bool { return c.isSourceAt(s, place) }
-		return s.Value != "" && req.Params[s.Option] == "" && slices.ContainsFunc(c.places, isItsPlace)
-	}
-	for c.err != nil {
-		err := c.tryToRead(req)
-		conflict, isAboutValues := errors.AsType[*report.SourceError](err)
-		if !isAboutValues || !slices.ContainsFunc(conflict.Sources, isChanged) {
-			return req, isReplaced && err == nil
-		}
-		source := conflict.Sources[slices.IndexFunc(conflict.Sources, isChanged)]
-		req.Params[source.Option] = source.Value
-		isReplaced = true
-	}
-	return req, false
 }

@@ -268,6 +268,14 @@ func TestLockCallThatOnlyMoves(t *testing.T) {
 		"the second in place of the first": {
 			repository{"a.py": client + "def a():\n    r.lock('x', 60)\n    r.lock('y', 60)\n"}, ofLocks, repository{"a.py": client + "def a():\n    r.lock('y', 60)\n"}, 1,
 		},
+		"a variable of code": {
+			repository{"a.js": "const a = new Worker(q, f, {lockDuration: 80000})"}, strings.Replace(ofValues, "values.yaml", "a.js", 1),
+			repository{"a.js": "const options = {lockDuration: 80000}\nconst b = new Worker(q, f, options)"}, 0,
+		},
+		"a service": {
+			repository{"values.yaml": "services: {a: {environment: [LOCK_DURATION=80s]}}"}, ofValues,
+			repository{"values.yaml": "services: {b: {environment: [LOCK_DURATION=80s]}}"}, 0,
+		},
 
 		"another key":           {someLocks, ofLocks, repository{"a.py": client + lockIn("b", "b", "60")}, 2},
 		"another ignored lease": {someLocks, ofLocks, repository{"old.py": client + lockIn("b", "old", "90")}, 2},

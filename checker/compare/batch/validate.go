@@ -81,7 +81,7 @@ func (b *Batch) validate(j *job, c *suite.Check) suite.ErrorList {
 	return validateExpected(c, p)
 }
 
-var selectsLine = regexp.MustCompile(`#L[1-9]\d*$`)
+var selectsLine = regexp.MustCompile(`#(?:not:)?L[1-9]\d*$`)
 
 // validateSelectors refuses a line selector, because the pull requests that a suite checks move lines.
 func validateSelectors(c *suite.Check, t *plan.Target) (errs suite.ErrorList) {

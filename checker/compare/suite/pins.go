@@ -29,7 +29,7 @@ type Gate struct {
 const (
 	pinsVersionKey = "pins-version"
 	// PinsVersion is the one that this release writes.
-	PinsVersion = report.PinsArguments
+	PinsVersion = report.PinsTried
 )
 
 // PinsVersionLine is the line that [WithPins] writes for it.

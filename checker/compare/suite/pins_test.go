@@ -6,7 +6,7 @@ import (
 )
 
 func TestWithPinsKeepsTheRest(t *testing.T) {
-	const pins = "pins: # reviewed\n  k8s:\n    # the base\n    a.yaml:\n      # for the proxy\n      ttl: ignored 9s # asked\n  # last\npins-version: 4\n"
+	const pins = "pins: # reviewed\n  k8s:\n    # the base\n    a.yaml:\n      # for the proxy\n      ttl: ignored 9s # asked\n  # last\npins-version: 5\n"
 	for _, plain := range []string{
 		"# top\nversion: 1\n\n# above\n" + pins + "\n# next\nchecks: []\n",
 		"\ufeff" + pins + "version: 1\n",
@@ -31,7 +31,7 @@ func TestWithPinsKeepsEveryComment(t *testing.T) {
 		{">\"b #\": read # it's \"b\"\n", ">a: read\n>'b #': read # it's \"b\"\n>c: read\n"},
 		{">{a: read, # one\n>c: read} # two\n", ">a: read # one\n>'b #': read\n>c: read # two\n"},
 	} {
-		want := head + indent(c.want) + "pins-version: 4\n"
+		want := head + indent(c.want) + "pins-version: 5\n"
 		for _, text := range []string{head + indent(c.old), want} {
 			if got, err := WithPins([]byte(text), pins); err != nil || string(got) != want {
 				t.Errorf("got %v\n%swant\n%s", err, got, want)

@@ -173,7 +173,7 @@ func (c *source) setting(i int, key *Key, in bracket) {
 			}
 		}
 	case t.isString():
-		c.quoted(t, in.scope)
+		c.quoted(t, in)
 		return
 	default:
 		return
@@ -206,23 +206,19 @@ func (c *source) beginsEntry(i int, in bracket) bool {
 
 // quoted reads a string that consists of settings, such as a URL or SET wait_timeout = 600.
 // Any other string, such as a message or an embedded file, only mentions them.
-func (c *source) quoted(t token, scope *Key) {
+func (c *source) quoted(t token, in bracket) {
 	matches := inString().FindAllStringSubmatchIndex(t.text, -1)
 	if matches == nil {
 		return
 	}
 	at, ends := c.file, indexLines(t.text)
 	prose := at.prose || !onlySettings().MatchString(t.unquoted())
-	secret := secretsIn(t.text)
+	at.cut = true
 	for _, m := range matches {
 		name := t.text[m[2]:m[3]]
-		at.key = scope.below(name)
-		at.address = c.file.address.below(name)
-		if secret.has(m[3] - 1) {
-			at.conceal(place{key: scope, address: c.file.address})
-		}
+		at.key, at.address = in.scope, c.file.address
 		at.prose = prose || t.text[m[4]] == ':'
-		c.add(at, t.line+ends.line(m[0])-1, t.text[m[6]:m[7]], Literal)
+		c.add(at.below(name), t.line+ends.line(m[0])-1, t.text[m[6]:m[7]], Literal).Receiver = inStrings
 	}
 }
 
@@ -265,16 +261,46 @@ func (c *source) addAssignments() {
 		at.key, at.job = a.key, c.jobNames[a.in.index]
 		at.address = c.labels[a.token]
 		at = at.item(at.job)
-		for _, name := range a.key.Path(min(maxCodeKeys, a.key.level()-c.file.key.level())) {
-			if !at.address.endsWith(name) { // the label of "ttl = 5" is its key too
-				at = at.item(name)
+		for _, key := range a.key.last(min(maxCodeKeys, a.key.level()-c.file.key.level())) {
+			key.cut = key.cut || c.file.cut
+			if at.cut = key.cut; !at.address.endsWith(key.Name) { // the label of "ttl = 5" is its key too
+				at = at.item(key.Name)
 			}
 		}
 		at.address = cmp.Or(at.address, a.key) // all its names may be empty
 		if s := c.addValue(at, a); s != nil {
-			s.Spread = a.spread
+			s.Spread, s.Receiver = a.spread, c.receiverOf(a)
 		}
 	}
+}
+
+// The [Setting.Receiver] of the settings that a program gets from its flags or environment, and of those in
+// its strings, such as SET wait_timeout = 600.
+const (
+	FromOutside = "(outside)"
+	inStrings   = "(strings)"
+)
+
+// receiverOf returns the [Setting.Receiver] of an assignment.
+func (c *source) receiverOf(a *assignment) string {
+	name, bracket := a.token, a.in.index
+	switch {
+	case a.kind == Fallback && c.at(name).isString():
+		return FromOutside
+	case c.at(name).isString() && c.at(name-1).is("(", "["): // put("ttl", 5) and options["ttl"] = 5
+		name, bracket = bracket-1, c.parents[bracket]
+	}
+
+	chain, scope := c.chainTo(name), c.labels[a.token]
+	isInBlock := bracket < 0 || c.at(bracket).is("{") && !c.opensObject(bracket) && a.in.scope.Name != c.at(bracket-1).text
+	isStatement := isInBlock && !c.at(chain.first-1).is("=", ":=", "return")
+	if !isStatement && a.kind != Fallback {
+		return ""
+	}
+	if scope != nil && scope.Name == a.key.Name { // the label of "ttl = 5" is its key
+		scope = scope.Parent
+	}
+	return scope.String() + " " + a.key.Parent.String()
 }
 
 // addValue evaluates an assignment. It returns the new setting, which is valid until the next call, or nil.
@@ -297,6 +323,7 @@ func (c *source) addValue(at place, a *assignment) *Setting {
 	}
 	s := c.add(at, line, "", Computed)
 	s.Creation = c.creations[c.callAround(a.in.index)]
+	s.IsLiteral = a.value != (span{}) && c.at(c.afterTypeName(c.bare(a.value))).is("{")
 	if match := reference().FindStringSubmatch(c.join(a.value.start, a.value.end)); match != nil {
 		s.Variable = match[1]
 	}
@@ -314,7 +341,7 @@ func (c *source) jobs() map[int]string {
 	for _, a := range c.assignments {
 		if a.key.Name == "name" && c.at(a.in.index-1).is("SchedulerLock") {
 			v, _ := c.evaluate(a.value, 0)
-			jobs[a.in.index] = withoutCredentials(cmp.Or(v.String(), c.at(a.value.end-1).unquoted()))
+			jobs[a.in.index] = withoutSecrets(cmp.Or(v.String(), c.at(a.value.end-1).unquoted()))
 		}
 	}
 	return jobs

@@ -6,7 +6,7 @@ import (
 )
 
 // Conditions returns, by line, the conditions and loops of code or a template that enclose it.
-// It does not evaluate them, and it replaces their strings by digests.
+// It does not evaluate them, and it leaves out their strings.
 func (d *Document) Conditions(text string) map[int][]string {
 	if d.language != nil {
 		return codeConditions(tokenize(text, d.language), text, d.language)
@@ -18,7 +18,7 @@ func (d *Document) Conditions(text string) map[int][]string {
 		for end := ends.line(m[0]); line <= end; line++ {
 			byLine[line] = open
 		}
-		action := strings.Join(strings.Fields(quoted().ReplaceAllStringFunc(text[m[2]:m[3]], Digest)), " ")
+		action := strings.Join(strings.Fields(WithoutStrings(text[m[2]:m[3]])), " ")
 		switch last := max(0, len(open)-1); {
 		case strings.HasPrefix(action, "end"):
 			open = open[:last]
@@ -33,10 +33,7 @@ func (d *Document) Conditions(text string) map[int][]string {
 	return byLine
 }
 
-var (
-	blockAction = pattern(`\{[{%]-?\s*((?:if|with|range|define|block|for|else|elif|end(?:if|for|block|with)?)\b(?s:.*?))-?[}%]\}`)
-	quoted      = pattern(`"[^"]*"|'[^']*'|` + "`[^`]*`")
-)
+var blockAction = pattern(`\{[{%]-?\s*((?:if|with|range|define|block|for|else|elif|end(?:if|for|block|with)?)\b(?s:.*?))-?[}%]\}`)
 
 // clipped keeps a condition short enough to read.
 func clipped(text string) string {
@@ -138,7 +135,7 @@ func spell(tokens []token) string {
 			text.WriteByte(' ')
 		}
 		if t.isString() {
-			t.text = Digest(t.content)
+			t.text = "***"
 		}
 		text.WriteString(t.text)
 	}

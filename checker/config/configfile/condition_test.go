@@ -32,7 +32,7 @@ func TestConditionsAroundLine(t *testing.T) {
 		{"a.yml", "{{ if .a }}\n{{ end }}\nc: HERE\n{{ if .b }}\n{{ end }}", ""},
 		{"a.yml", "a: 1\nc: {{ if .a }}HERE{{ end }}", "if .a"},
 		{"a.yml", "{{ else }}\nc: HERE\n{{ end }}", "else"},
-		{"a.yml", "{% if a == 'b' %}\nc: HERE\n{% endif %}", "if a == " + Digest("'b'")},
+		{"a.yml", "{% if a == 'b' %}\nc: HERE\n{% endif %}", "if a == ***"},
 	} {
 		document, err := Parse(c.name, c.text)
 		line := 1 + strings.Count(c.text[:strings.Index(c.text, "HERE")], "\n")

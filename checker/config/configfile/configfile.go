@@ -44,8 +44,11 @@ type Setting struct {
 	Variable string // that the value comes from, if it is a single one
 	Line     int
 	Kind     Kind
-	Items    int      // of a list, if each is one literal word
-	Strings  []string // the items of a list that are no lists or mappings
+	// IsLiteral marks a Computed value that is the literal of a type, whose fields are settings too.
+	IsLiteral bool
+	IsBare    bool     // it is a mapping without keys
+	Items     int      // of a list, if each is one literal word
+	Strings   []string // the items of a list that are no lists or mappings
 
 	// Address says where the setting is. Unlike Key, it names the items of lists and the
 	// functions of code.
@@ -59,8 +62,6 @@ type Setting struct {
 	// Clears marks a value that removes what earlier files have at or below its address.
 	// Null marks one that puts nothing in their place, and Empty a YAML key without a value.
 	Clears, Null, Empty bool
-	// Override is set in an anchored mapping if another one merges it and replaces this key.
-	Override *Override
 	// Rival is the line of a repeated key or a late merge key. Parsers differ on whether that
 	// replaces this setting. It is 0 if there is none.
 	Rival int
@@ -70,13 +71,17 @@ type Setting struct {
 	// Patches is set in an instruction of Kustomize or kubectl. It is the path that this removes or replaces.
 	Patches []string
 
-	Argument bool   // it is part of a command line
-	Program  string // of a Compose service: its image and command, without flags
+	// Command is equal for the flags of one command line, and differs from that of the next. It is 0 for any other setting.
+	Command int
+	Program string // of a Compose service: its image and command, without flags
 
 	Expression *Expression // how code writes a Literal or Fallback
 	Binding    Binding
 	Creation   *Creation // that has it among its arguments, if any
 	Object     string    // the variable whose object literal holds it, if any
+	// Receiver is set if a statement of its own assigns it. It names the function, and the variable whose
+	// field or setter that uses, if any.
+	Receiver string
 }
 
 // Binding says how code uses a variable or constant that it declares.
@@ -93,9 +98,11 @@ const (
 // Document is what a file holds.
 type Document struct {
 	Settings []Setting // in file order
-	Code     bool      // it is source code
-	Script   bool      // it holds commands, such as those of a shell or SQL
-	Parts    int       // the number of documents in the file
+	// Shadowed holds what a merge key would have brought into a mapping, if that had no such key of its own.
+	Shadowed []Setting
+	Code     bool // it is source code
+	Script   bool // it holds commands, such as those of a shell or SQL
+	Parts    int  // the number of documents in the file
 	// Nested says that the file is YAML or JSON, where a dot in a key is an ordinary character.
 	Nested bool
 	// JSONPatch says that the file has operations of a JSON patch, even if they only add.
@@ -119,16 +126,16 @@ type parser struct {
 	Document
 	// budget is the number of bytes left to visit. It keeps the time linear when YAML
 	// aliases expand exponentially or refer to themselves.
-	budget    int
-	templates map[templateKey]template
-	branches  bool // it has kept all branches of a template, which may repeat a key
+	budget   int
+	commands int  // see [Setting.Command]
+	branches bool // it has kept all branches of a template, which may repeat a key
 }
 
 // Parse reads a file whose text is UTF-8 with LF line ends. The name's extension selects
 // the format, or else the text does.
 func Parse(name, text string) (Document, error) {
 	text = strings.ReplaceAll(text, "\u00a0", " ") // pasted from a web page, it would hide a key
-	p := &parser{budget: 1<<20 + 5*len(text), templates: map[templateKey]template{}}
+	p := &parser{budget: 1<<20 + 5*len(text)}
 	if err := p.document(name, text, place{part: &Part{}}); err != nil {
 		if span := fence().FindStringIndex(text); span != nil {
 			err = syntaxError(indexLines(text).line(span[0]), "a Markdown code fence; keep only the text inside it")
@@ -190,7 +197,7 @@ func (p *parser) add(at place, line int, value string, kind Kind) *Setting {
 	}
 	s := Setting{
 		Key: at.key, Value: strings.Trim(value, " \t\n\"'"), Line: at.line(line), Kind: kind,
-		Address: at.address, Part: at.part, Job: at.job, Whole: at.whole, Argument: at.command,
+		Address: at.address, Part: at.part, Job: at.job, Whole: at.whole,
 	}
 	if kind == Literal {
 		at.noteProfile(s.Value, line)

@@ -143,6 +143,7 @@ func (p *parser) guess(name, text string, at place) ([]*yaml.Node, error) {
 	if looksLikeHCL().MatchString(text) {
 		return hclTree(text)
 	}
+	at.cut = at.cut || at.key != nil && name == "" // a string without a format may hold anything
 	if l := guessLanguage(text); l != nil && (l.isSupported() || extension(name) != ".conf") {
 		return nil, p.code(text, l, at)
 	}

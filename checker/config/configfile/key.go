@@ -12,11 +12,22 @@ type Key struct {
 	Name   string
 	depth  int // 1 at the top level
 
-	written string // the name with a secret that Name conceals, or ""
-	pinned  string // see Segment
-	joined  bool   // a dot divides it from its parent
-	inList  bool   // see Segment
-	single  bool   // see IsSingleEntry
+	cut    bool // see IsCut
+	joined bool // a dot divides it from its parent
+	inList bool // see Segment
+	single bool // see IsSingleEntry
+	repeat int  // see Repeats
+}
+
+// Repeats tells apart the mappings that have one address, such as TOML's [[a]] or HCL's blocks. For each of
+// the first few of [Key.Names], it returns the number of earlier mappings with that name.
+func (k *Key) Repeats(names int) (counts []int) {
+	for _, key := range k.last(maxKeys) {
+		if key.Name != "" && len(counts) < names {
+			counts = append(counts, key.repeat)
+		}
+	}
+	return counts
 }
 
 // IsSingleEntry reports whether k is an item of a list such as [{a: 1}, {b: 2}], which stands for one mapping.
@@ -24,16 +35,15 @@ func (k *Key) IsSingleEntry() bool { return k != nil && k.single }
 
 // A Segment is a key as the file writes it, which may have dots.
 type Segment struct {
-	Name string
-	// Pinned is the name in a pin, if that differs because the key is an address or is concealed.
-	Pinned string
+	Name   string
+	IsCut  bool // see [Key.IsCut]
 	InList bool // it stands for an item of a list
 }
 
 // Segments returns the whole path without splitting it at dots.
 func (k *Key) Segments() (path []Segment) {
 	for ; k != nil; k = k.Parent {
-		s := Segment{k.Name, k.pinned, k.inList}
+		s := Segment{k.Name, k.cut, k.inList}
 		for k.joined && k.Parent != nil {
 			k = k.Parent
 			s.Name = k.Name + "." + s.Name
@@ -57,18 +67,29 @@ func (k *Key) Path(n int) []string {
 	return path
 }
 
-// WrittenPath is like Path, with what the names conceal. It may hold a secret, and must never be printed.
-func (k *Key) WrittenPath(n int) []string {
-	path := k.Path(n)
-	for i := range slices.Backward(path) {
-		path[i] = cmp.Or(k.written, k.Name)
-		k = k.Parent
+// last returns at most n keys, ending with this one.
+func (k *Key) last(n int) []*Key {
+	if k == nil || n <= 0 {
+		return nil
 	}
-	return path
+	return append(k.Parent.last(n-1), k)
 }
 
-// IsConcealed reports whether Name leaves out what may be a secret.
-func (k *Key) IsConcealed() bool { return k.written != "" }
+// IsCut reports whether the key was cut out of a value, as an argument is. Its name may then be part of a
+// password, and only serves to recognize it. It must be neither printed nor stored.
+func (k *Key) IsCut() bool { return k.cut }
+
+// cutBelow marks the keys from k up to outer, which stays as it is.
+func (k *Key) cutBelow(outer *Key) {
+	for ; k.level() > outer.level(); k = k.Parent {
+		k.cut = true
+	}
+}
+
+var withoutSeparators = strings.NewReplacer("-", "", "_", "", ".", "")
+
+// Fold returns a name without its case style.
+func Fold(name string) string { return strings.ToLower(withoutSeparators.Replace(name)) }
 
 // Names returns the whole path without its empty names.
 func (k *Key) Names() []string {
@@ -86,15 +107,14 @@ func (k *Key) Within(outer *Key) bool {
 }
 
 func (k *Key) below(name string) *Key {
-	pinned, joined := pinnedName(name), false
-	name = withoutCredentials(name)
+	holdsValue, joined := strings.ContainsAny(name, "=?&@;|"), false
+	name = withoutAddress(name)
 	for part := range strings.SplitSeq(name[max(0, len(name)-maxKeyLength):], ".") {
 		if k.level() == maxKeys {
 			k = k.Parent
 		}
-		k, joined = &Key{Parent: k, Name: part, depth: k.level() + 1, joined: joined}, true
+		k, joined = &Key{Parent: k, Name: part, depth: k.level() + 1, joined: joined, cut: holdsValue}, true
 	}
-	k.pinned = pinned
 	return k
 }
 
@@ -113,7 +133,7 @@ func (k *Key) root() *Key {
 }
 
 func (k *Key) endsWith(name string) bool {
-	name = withoutCredentials(name)
+	name = withoutAddress(name)
 	return strings.Join(k.Path(1+strings.Count(name, ".")), ".") == name
 }
 
@@ -123,13 +143,12 @@ type place struct {
 	part                *Part
 	job                 string
 
-	offset  int  // lines before the embedded document
-	inline  bool // the embedded document is a quoted string on line offset
-	prose   bool // the text is meant for people
-	aliased bool // an alias or a merge key led here
-	xml     bool
-	command bool // the settings are the words of a command line
-	depth   int
+	offset int  // lines before the embedded document
+	inline bool // the embedded document is a quoted string on line offset
+	prose  bool // the text is meant for people
+	xml    bool
+	cut    bool // the keys are cut out of a value
+	depth  int
 }
 
 func (at place) line(n int) int {
@@ -148,19 +167,28 @@ func (at place) below(name string) place {
 			}
 		}
 	}
+	outer := at
 	if at.address == at.key { // most files have no lists, and then the paths are one
 		at.key = at.key.below(name)
 		at.address = at.key
 	} else {
 		at.key, at.address = at.key.below(name), at.address.below(name)
 	}
+	if at.cut {
+		at.key.cutBelow(outer.key)
+		at.address.cutBelow(outer.address)
+	}
 	return at
 }
 
 // item extends only the address.
 func (at place) item(name string) place {
+	outer := at.address
 	if name != "" {
 		at.address = at.address.below(name)
+	}
+	if at.cut {
+		at.address.cutBelow(outer)
 	}
 	return at
 }

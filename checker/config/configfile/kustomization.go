@@ -15,7 +15,7 @@ type Entry struct {
 	List string // such as "patches"
 	File string // that it names, without any credentials, or ""
 	Line int
-	// Digest changes with its text, and for a patch with its position, because a later one wins.
+	// Digest changes with what it names and targets, and for a patch with its position, because a later one wins.
 	Digest string
 }
 
@@ -39,7 +39,7 @@ func (p *parser) noteEntries(name string, root *yaml.Node) {
 			item = dereference(item)
 			entry := Entry{List: list, Line: item.Line}
 			if file := cmp.Or(field(item, "path").Value, item.Value); !strings.Contains(file, "\n") {
-				entry.File = withoutCredentials(file[:min(len(file), maxKeyLength)])
+				entry.File = withoutSecrets(file[:min(len(file), maxKeyLength)])
 			}
 			text := p.scalars(item, place{})
 			if entry.IsPatch() {
@@ -51,16 +51,24 @@ func (p *parser) noteEntries(name string, root *yaml.Node) {
 	}
 }
 
-// scalars returns the text of a node without its style and comments.
+// targetLine matches the lines of an inline patch that say what it applies to. Its values may be secrets.
+var targetLine = pattern(`(?m)^[ -]*(?:kind|name|namespace|op|path): [\w./~-]+$`)
+
+// scalars returns the text of a node without its style, comments and values.
 func (p *parser) scalars(n *yaml.Node, at place) string {
 	n = dereference(n)
 	at.depth++
 	if !p.visit(n, at) {
 		return ""
 	}
-	parts := []string{n.Value}
-	for _, child := range n.Content {
-		parts = append(parts, p.scalars(child, at))
+	if strings.ContainsAny(n.Value, "\n{") {
+		return strings.Join(targetLine().FindAllString(n.Value, -1), " ")
+	}
+	parts := []string{withoutSecrets(n.Value)}
+	for i, child := range n.Content {
+		if isValue := i%2 == 1 && n.Content[i-1].Value == "value"; !isValue {
+			parts = append(parts, p.scalars(child, at))
+		}
 	}
 	return strings.Join(parts, " ")
 }

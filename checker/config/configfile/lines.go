@@ -29,6 +29,7 @@ func (p *parser) lines(text string, file place) {
 	outer := file
 	file = p.begin(outer, nil)
 	open, lines := []block{{file, -1}}, strings.Split(text, "\n")
+	quote := "" // that an earlier value has left open
 	for i := 0; i < len(lines); {
 		var joined strings.Builder
 		var args []word
@@ -48,13 +49,28 @@ func (p *parser) lines(text string, file place) {
 			open = open[:len(open)-1]
 		}
 		at, code := open[len(open)-1].place, strings.TrimSpace(remark().ReplaceAllString(line, ""))
+		isInValue := quote != ""
+		if isInValue {
+			at.cut = true
+		}
+		if isInValue && strings.Contains(line, quote) {
+			quote = ""
+		}
+
 		if match := section().FindStringSubmatch(code); match != nil {
 			open = []block{{file.below(match[1]), -1}}
 		} else if match := opening().FindStringSubmatch(code); match != nil {
-			open = append(open, block{at.below(strings.Trim(match[1], `"`)), indent})
+			inner := at
+			inner.cut = at.cut || strings.ContainsAny(match[1], " \t")
+			inner = inner.below(strings.Trim(match[1], `"`))
+			inner.cut = at.cut
+			open = append(open, block{inner, indent})
 		} else if match := property().FindStringSubmatch(code); match != nil {
 			key := at.below(match[1])
 			p.add(key, first, match[3], Literal)
+			if !isInValue {
+				quote = openQuote(line, match[3])
+			}
 			if strings.ContainsAny(match[2], "=:") || strings.HasPrefix(match[3], "{") {
 				at, args = key.inside(), afterKey(args, match[2])
 			}
@@ -64,6 +80,16 @@ func (p *parser) lines(text string, file place) {
 		}
 		p.arguments(args, at)
 	}
+}
+
+// openQuote returns the quote with which the value on a line begins, unless it also ends there.
+func openQuote(line, value string) string {
+	for _, quote := range []string{`"`, "'"} {
+		if strings.HasPrefix(value, quote) && strings.Count(line, quote)%2 == 1 {
+			return quote
+		}
+	}
+	return ""
 }
 
 // afterKey returns the words of a line's value, which may be arguments: OPTS=-Dttl=5s.
@@ -102,9 +128,12 @@ func words(text string, line int) []word {
 // arguments reads --key=value, --key value, -Dkey=value, KEY=value and key = value.
 // A flag without a value is true.
 func (p *parser) arguments(args []word, at place) {
-	at.command = true
-	isSecret := secretWords(at.key, args)
+	at.cut = true
+	p.commands++
 	for i, arg := range args {
+		if i > 0 && endsCommand().MatchString(args[i-1].text) {
+			p.commands++
+		}
 		key, value, assigned := strings.Cut(strings.Trim(arg.text, `"';,[]`), "=")
 		if nested := strings.TrimLeft(value, `"'`); strings.HasPrefix(nested, "-") && strings.Contains(nested, "=") {
 			key, value, _ = strings.Cut(nested, "=") // JAVA_OPTS=-Dttl=5s
@@ -122,14 +151,20 @@ func (p *parser) arguments(args []word, at place) {
 		default:
 			value = "true"
 		}
-		name := withoutEarlierValue(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-"))
-		below := at.below(name)
-		if keyEnd := strings.Index(arg.text, key) + len(key); isSecret(i, keyEnd-1) {
-			below.conceal(at)
-		}
+		below := at.below(withoutEarlierValue(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-")))
 		if below.address != at.address {
 			below.address.inList = arg.inList
 		}
-		p.add(below, arg.line, strings.TrimRight(value, ";,]"), Literal)
+		s := p.add(below, arg.line, strings.TrimRight(value, ";,]"), Literal)
+		if strings.HasPrefix(key, "-") {
+			s.Command = p.commands
+		}
 	}
 }
+
+// endsCommand matches the word after which a shell or a wrapper starts another program.
+var endsCommand = pattern(`^--$|[;&|]["']?$`)
+
+// withoutEarlierValue returns the key of an argument without the end of the value before it. Spaces, as in
+// "Host = db;timeout=5", leave that value in one word with the key.
+func withoutEarlierValue(key string) string { return key[max(0, strings.LastIndexAny(key, ";,&?|")):] }

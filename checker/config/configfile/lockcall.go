@@ -297,7 +297,7 @@ func (f *lockFinder) read(site callSite, known *knownCall) *LockCall {
 	}
 	if hasLease && !f.meansNone(lease, known) {
 		call.Lease, call.lease = f.leaseSetting(site, call, lease), lease.value
-		call.Written = Digest(f.join(lease.value.start, lease.value.end))
+		call.Written = Digest(WithoutStrings(f.join(lease.value.start, lease.value.end)))
 		_, isNamed := f.valueNamed(site.args.direct, lease.Name, false)
 		call.Ambiguous = known.OtherReading != nil && !isOwner && !isNamed
 	} else {

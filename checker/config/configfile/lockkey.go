@@ -24,7 +24,7 @@ func (f *lockFinder) keyOf(site callSite, known *knownCall) (value span, shown s
 	if !isInCall {
 		return value, ""
 	}
-	key := stars().ReplaceAllString(withoutCredentials(f.keyPattern(value, 0)), "*")
+	key := stars().ReplaceAllString(withoutSecrets(f.keyPattern(value, 0)), "*")
 	if characters := []rune(key); len(characters) > maxShownKey {
 		key = string(characters[:maxShownKey]) + "*"
 	}
@@ -97,7 +97,7 @@ var (
 )
 
 func withoutInterpolations(text string) string {
-	text = withoutCredentials(text) // before its end, which shows it to be an address, is cut off
+	text = withoutSecrets(text) // before its end, which shows it to be an address, is cut off
 	text = text[:min(len(text), maxKeyLength)]
 	return otherInterpolation().ReplaceAllString(plainInterpolation().ReplaceAllString(text, "*"), "*")
 }

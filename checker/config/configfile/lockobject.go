@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"lockcheck/specs"
 )
 
 // Some calls only create a lock object. This file follows that object through one variable, to see
@@ -41,6 +43,9 @@ func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCa
 		uses.acquisitions = f.acquisitionsOf(call, uses, known)
 	}
 	call.Acquisitions = uses.acquisitions
+	if release := known.ReleasedWithObject; release != nil && f.losesObject(site, known, uses) {
+		call.Arguments = append(call.Arguments, &Argument{Setting: &call.Setting, Effect: specs.Effect{Doubt: release.Doubt}})
+	}
 	hasLiteral := call.Lease != nil && call.Lease.Kind == Literal
 	isLeaseKnown := hasLiteral || call.State == LeaseAbsent
 	if isLeaseKnown {
@@ -64,6 +69,18 @@ func (f *lockFinder) addIfAcquired(site callSite, known *knownCall, call *LockCa
 			f.ownBrackets[member+1] = span{}
 		}
 	}
+}
+
+// losesObject reports whether nothing refers to a lock object once it is acquired: it has no variable, or
+// its function only returns whether it got the lock.
+func (f *lockFinder) losesObject(site callSite, known *knownCall, uses *lockUses) bool {
+	isReturned := func(member int) bool {
+		_, acquires := known.AcquiredBy[f.at(member).text]
+		return acquires && f.at(f.chainTo(member).first-1).is("return")
+	}
+	value, isGiven := f.leaseValue(site, known, known.ReleasedWithObject.UnlessFalse)
+	isKept := uses.escapes || uses.isShared || isGiven && f.hasValue(value, "false")
+	return !isKept && (f.variableOf(site) < 0 || slices.ContainsFunc(uses.members, isReturned))
 }
 
 // acquisitionsOf returns the arguments of the methods that acquire a lock object.
@@ -159,7 +176,7 @@ func (f *lockFinder) addRenewals(call *LockCall, uses *lockUses, known *knownCal
 		replace, byPosition := site.args.at(spec.Position + 1)
 		replaces := byPosition && !f.at(replace.start).is("False") || f.hasWord(site.args.direct, spec.AddsUnless)
 		renewal.Adds = spec.AddsUnless != "" && !replaces
-		if renewal.Adds || Digest(f.join(value.start, value.end)) != call.Written {
+		if renewal.Adds || f.join(value.start, value.end) != f.join(call.lease.start, call.lease.end) {
 			renewal.Argument = spec.LeaseArgument
 			renewal.Lease = f.leaseSetting(site, renewal, leaseArgument{spec.LeaseArgument, value})
 			call.Renewals = append(call.Renewals, renewal)

@@ -6,18 +6,11 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Override is a key that replaces one which a merge key brings in.
-type Override struct {
-	Mapping *Key // the address of the mapping that holds both
-	Line    int
-	// Doubtful says that the anchored mapping may be in use itself, and not only a template.
-	Doubtful bool
-}
-
 // A pair is an entry of a mapping.
 type pair struct {
 	key, value *yaml.Node
 	from       []*yaml.Node // the mappings that it was merged through
+	shadows    []*yaml.Node // the merged values that it replaces
 	rival      int          // see [Setting.Rival]
 }
 
@@ -62,48 +55,11 @@ func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 				own[entry.key.Value], all = len(all), append(all, entry)
 				continue
 			}
-			rival := 0
+			all[j].shadows = append(all[j].shadows, entry.value)
 			if mine, theirs := dereference(all[j].value), dereference(entry.value); j < beforeMerge && (isCollection(mine) || mine.Value != theirs.Value) {
-				all[j].rival, rival = mergeLine, at.line(all[j].key.Line) // Helm lets a later merge win
+				all[j].rival = mergeLine // Helm lets a later merge win
 			}
-			p.override(entry, Override{Mapping: at.address, Line: at.line(all[j].key.Line)}, rival)
 		}
 	}
 	return all
-}
-
-// A template is the settings of one key in an anchored mapping, where that is defined.
-type template struct {
-	start, end int // in Settings
-	doubtful   bool
-}
-
-type templateKey struct {
-	mapping *yaml.Node
-	name    string
-}
-
-var templateName = pattern(`(?i)^(?:$|x-|_)|anchor|base|common|default|definition|global|shared|template`)
-
-// noteTemplate remembers the settings from start on, if their mapping may be a template.
-// An anchor inside a component, such as services.web, is that component's own configuration.
-func (p *parser) noteTemplate(n *yaml.Node, name string, start int, at place) {
-	if n.Anchor == "" || at.aliased || at.key == nil {
-		return
-	}
-	path := at.key.Path(max(1, at.key.level()-at.part.root.level()))
-	if named := templateName().MatchString(path[0]); named || len(path) == 1 {
-		p.templates[templateKey{n, name}] = template{start, len(p.Settings), !named}
-	}
-}
-
-func (p *parser) override(entry pair, by Override, rival int) {
-	for _, source := range entry.from {
-		id := templateKey{source, entry.key.Value}
-		t := p.templates[id]
-		delete(p.templates, id)
-		for i := t.start; i < t.end; i++ {
-			p.Settings[i].Override, p.Settings[i].Rival = &Override{by.Mapping, by.Line, t.doubtful}, rival
-		}
-	}
 }

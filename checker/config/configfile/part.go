@@ -45,9 +45,9 @@ func (p *parser) begin(at place, root *yaml.Node) place {
 		part.Number = p.Parts
 		if root != nil && field(root, "apiVersion").Value != "" {
 			metadata := field(root, "metadata")
-			part.Kind = withoutCredentials(field(root, "kind").Value)
-			part.Namespace = withoutCredentials(field(metadata, "namespace").Value)
-			part.Name = withoutCredentials(field(metadata, "name").Value)
+			part.Kind = withoutSecrets(field(root, "kind").Value)
+			part.Namespace = withoutSecrets(field(metadata, "namespace").Value)
+			part.Name = withoutSecrets(field(metadata, "name").Value)
 		}
 	}
 	at.part = &part
@@ -81,7 +81,7 @@ func (at place) noteProfile(value string, line int) {
 		return
 	}
 	key := strings.Join(at.key.Path(n), ".")
-	value = withoutCredentials(value)
+	value = withoutSecrets(value)
 	if match := activation().FindStringSubmatch(key); match != nil && len(at.part.Activations) <= maxActivations {
 		a := Activation{Group: match[1] + match[2], Line: at.line(line)}
 		if len(at.part.Activations) == maxActivations {

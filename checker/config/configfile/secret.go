@@ -6,55 +6,52 @@ import (
 	"strings"
 )
 
-// An address can be a name: in mysql://app:password@db?wait_timeout=300, everything before the equals
-// sign is the key. So the parser passes every name through withoutCredentials before it stores it,
-// and no later code can print a password.
+// No name shows where a password is, or where it ends: in "PASSWORD=aa;lock_ttl=30s" the key may be part
+// of it. So nothing here recognizes one. A key that was cut out of a value is marked instead, see
+// [Key.IsCut], and every other name loses what follows an equals sign or precedes a host.
 
-var (
-	scheme             = pattern(`^[a-z][a-z0-9+:]*://`)
-	credentialProperty = pattern(`(?i)((?:pass|pwd|secret|token|key)\w*\s*=)[^;&\]]*`)
-)
+var scheme = pattern(`^[a-z][a-z0-9+:]*://`)
 
-// withoutCredentials returns a name with *** in place of what may be a password or a token.
-func withoutCredentials(name string) string {
-	if end := addressEnd(name); end > 0 {
-		name = scheme().FindString(name[:end]) + "***" + name[end:]
-	}
-	if !strings.Contains(name, "=") {
+// withoutAddress returns a name with *** in place of all before an address's last parameter, or else before
+// its host. Even the path may be a secret.
+func withoutAddress(name string) string {
+	end := strings.LastIndexAny(name, "?&@")
+	if end <= 0 || !strings.ContainsAny(name[:end], ":=/@") {
 		return name
 	}
-	return credentialProperty().ReplaceAllString(name, "$1***")
+	return scheme().FindString(name[:end]) + "***" + name[end:]
 }
 
-// withoutEarlierValue returns the key of an argument with *** in place of the end of the value before it.
-// Spaces, as in "Password = secret;timeout=5", leave that value in one word with the key.
-func withoutEarlierValue(key string) string {
-	end := strings.LastIndexAny(key, ";,&?|")
-	if end <= 0 || addressEnd(key) >= end {
-		return key
+// withoutSecrets is [withoutAddress] for a name that is printed as a whole, such as that of a resource.
+func withoutSecrets(name string) string {
+	before, _, hasValue := strings.Cut(withoutAddress(name), "=")
+	if hasValue {
+		return before + "=***"
 	}
-	return "***" + key[end:]
+	return before
 }
 
-// addressEnd returns the index of an address's last parameter, or else of its host. Anything before
-// that may be a secret, even the path. It returns 0 for a name that is no address.
-func addressEnd(name string) int {
-	end := strings.LastIndexAny(name, "?&@")
-	if end > 0 && strings.ContainsAny(name[:end], ":=/@") {
-		return end
-	}
-	return 0
+var (
+	// quoted also matches a string that does not end.
+	quoted   = pattern(`(?s)"(?:\\.|[^"\\])*"?|'(?:\\.|[^'\\])*'?|` + "`[^`]*`?")
+	duration = pattern(`^(?:PT)?\d{1,9}(?:\.\d{1,9})?(?i:[mnu]?s|min|[mhd])?$`)
+)
+
+// LooksLikeDuration reports whether a text is a number, with or without a unit of time.
+func LooksLikeDuration(text string) bool { return duration().MatchString(text) }
+
+// WithoutStrings returns code or a template's action with *** in place of each string that is no duration.
+func WithoutStrings(text string) string {
+	return quoted().ReplaceAllStringFunc(text, func(literal string) string {
+		if LooksLikeDuration(strings.Trim(literal, "\"'`")) {
+			return literal
+		}
+		return "***"
+	})
 }
 
-// pinnedName is like withoutCredentials, but tells two addresses apart, as a pin must.
-func pinnedName(name string) string {
-	if end := addressEnd(name); end > 0 {
-		return Digest(name[max(0, min(end, len(name)-maxKeyLength)):end]) + withoutCredentials(name[end:])
-	}
-	return ""
-}
-
-// Digest stands for a text that may be a secret, and changes when that does.
+// Digest stands for a long text, and changes when that does. A guess can be tested against it, so the
+// text must hold no secret.
 func Digest(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return fmt.Sprintf("sha256:%x", sum[:4])

@@ -65,8 +65,8 @@ func TestMarksOfSettings(t *testing.T) {
 		{"a.yml", "ttl: 1\nttl: 2", "rival 2; "},
 		{"a.xml", "<a><ttl>1</ttl>\n<ttl>2</ttl></a>", "; "},
 		{"a.yml", "{{ if .a }}\nttl: 1\n{{ else }}\nttl: 2\n{{ end }}", "; "},
-		{"a.yml", "x-a: &a {ttl: 1}\nb:\n  ttl: 1\n  <<: *a", "overridden; "},
-		{"a.yml", "x-a: &a {ttl: 1}\nb:\n  <<: *a\n  ttl: 2", "overridden; "},
+		{"a.yml", "x-a: &a {ttl: 1}\nb:\n  ttl: 1\n  <<: *a", "; "},
+		{"a.yml", "x-a: &a {ttl: 1}\nb:\n  <<: *a\n  ttl: 2", "; "},
 		{"a.yml", "web: {a: &a {ttl: 1}}\nb: {<<: *a, ttl: 2}", "; "},
 		{"a.yml", "a: [--ttl=1]\nb: [{ttl: 2}]\nc: {ttl: 3}", "in a; in b; "},
 		{"a.yml", "services: {a: {environment: [ttl]}}\nenvironment: [ttl=1]", "; in environment"},
@@ -95,8 +95,6 @@ func markOf(s Setting) string {
 		return "empty"
 	case s.Rival > 0:
 		return fmt.Sprint("rival ", s.Rival)
-	case s.Override != nil:
-		return "overridden"
 	case s.Whole != nil:
 		return "in " + s.Whole.String()
 	case s.Job != "":

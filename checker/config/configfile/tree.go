@@ -57,7 +57,6 @@ func (p *parser) visit(n *yaml.Node, at place) bool {
 }
 
 func (p *parser) node(n *yaml.Node, at place) {
-	at.aliased = at.aliased || n.Alias != nil
 	n = dereference(n)
 	at.depth++
 	if !p.visit(n, at) {
@@ -69,6 +68,7 @@ func (p *parser) node(n *yaml.Node, at place) {
 	s.Clears = s.Null || n.Tag == "!override"
 	switch n.Kind {
 	case yaml.MappingNode:
+		s.IsBare = len(n.Content) == 0
 		if at.isService() {
 			s.Program = p.program(n, at)
 		}
@@ -99,11 +99,19 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 		inner.key = at.key.below(kind.Value)
 	}
 	if inner.isFunction() {
-		inner.job = at.address.Name
+		inner.job = withoutSecrets(at.address.Name)
 	}
+	seen := map[[2]string]int{}
 	for _, pair := range pairs {
 		start, below := len(p.Settings), inner.below(pair.key.Value)
-		below.aliased = at.aliased || pair.from != nil
+		if value := dereference(pair.value); value.Kind == yaml.MappingNode && below.address != nil {
+			name := [2]string{pair.key.Value}
+			if at.xml {
+				name[1] = itemName(value)
+			}
+			below.address.repeat = seen[name]
+			seen[name]++
+		}
 		switch key, value := pair.key, dereference(pair.value); {
 		case key.Value == SampleKey:
 			p.HasSample = true
@@ -121,7 +129,11 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 		for i := start; i < len(p.Settings) && pair.rival > 0; i++ {
 			p.Settings[i].Rival = pair.rival
 		}
-		p.noteTemplate(n, pair.key.Value, start, at)
+		for _, shadow := range pair.shadows {
+			end := len(p.Settings)
+			p.node(shadow, below)
+			p.Shadowed, p.Settings = append(p.Shadowed, p.Settings[end:]...), p.Settings[:end]
+		}
 	}
 	p.declaration(fields, at)
 	p.notePatch(fields, at)
@@ -131,12 +143,15 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 // container's env, a property in XML or a Terraform variable.
 func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
 	if name := cmp.Or(fields["name"], fields["key"]); name != nil && !isCollection(name) {
-		at.key = at.key.below(name.Value)
+		outer := at.key
+		if at.key = outer.below(name.Value); at.cut {
+			at.key.cutBelow(outer)
+		}
 		if !at.address.endsWith(name.Value) { // the item of a list already has the name
 			at = at.item(name.Value)
 		}
 	} else if path := fields["path"]; path != nil && fields["op"] != nil { // a JSON patch
-		at = at.below(strings.ReplaceAll(withoutCredentials(path.Value), "/", "."))
+		at = at.below(strings.ReplaceAll(withoutAddress(path.Value), "/", "."))
 	}
 	if value := fields["value"]; value != nil && isCollection(value) {
 		p.add(at, value.Line, "", Placeholder)
@@ -188,6 +203,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 	// and Kubernetes the items that have names.
 	environment := at.address != nil && at.address.Name == "environment" && place{address: at.address.Parent}.isService()
 	var args []word
+	seen := map[string]int{}
 	for i, item := range n.Content {
 		switch value := dereference(item); {
 		case isCollection(value) || strings.Contains(value.Value, "\n"):
@@ -197,6 +213,10 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 			}
 			list = list.item(cmp.Or(name, strconv.Itoa(i)))
 			list.address.inList = true
+			if name != "" {
+				list.address.repeat = seen[name]
+				seen[name]++
+			}
 			list.address.single = name == "" && value.Kind == yaml.MappingNode && len(value.Content) == 2
 			p.node(item, list)
 		case !p.visit(value, at):
@@ -249,7 +269,11 @@ func (p *parser) variable(n *yaml.Node, at place) {
 	}
 	p.add(at.below(name), n.Line, "", Collection)
 	at.whole = cmp.Or(at.whole, at.address.below(name))
+	first := len(p.Settings)
 	p.arguments(words(n.Value, n.Line), at)
+	if first < len(p.Settings) && p.Settings[first].Key.Name == name && !strings.ContainsAny(name, "?&@;|") {
+		p.Settings[first].Key.cut, p.Settings[first].Address.cut = at.cut, at.cut // the name is no part of the value
+	}
 }
 
 var proseKeys = strings.Fields("comment _comment description doc help message note notes summary usage")
@@ -267,7 +291,9 @@ func (p *parser) text(n *yaml.Node, name string, at place) {
 	}
 	at.offset, at.inline = at.line(n.Line), at.inline || n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) == 0
 	at.depth++
+	at.cut = at.cut || at.inline                          // only a block is surely a document
 	if err := p.document(name, n.Value, at); err != nil { // a string need not be valid in any format
+		at.cut = true
 		at.prose = at.prose || errors.Is(err, errLanguage) // its comments are unknown
 		p.lines(n.Value, at)
 	}

@@ -65,7 +65,7 @@ var (
 )
 
 // yamlOrTemplate also reads what is YAML only once Helm, Jinja, ERB or Maven has rendered
-// it. It keeps every branch of a condition, so differing values conflict.
+// it. It keeps every branch of a condition, so each of their values counts.
 func (p *parser) yamlOrTemplate(text string) ([]*yaml.Node, error) {
 	roots, err := yamlTrees(text)
 	if err == nil {

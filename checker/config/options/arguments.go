@@ -1,7 +1,6 @@
 package options
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -21,22 +20,16 @@ type passed struct {
 
 // argumentsOf returns each argument of some locks once.
 func argumentsOf(locks []lock) (all []passed) {
-	seen, seenLists := map[*configfile.Argument]bool{}, map[**configfile.Argument]bool{}
+	seen := map[**configfile.Argument]bool{}
 	for _, l := range locks {
 		for _, list := range [][]*configfile.Argument{l.Arguments, l.Acquisitions} {
-			if len(list) == 0 || seenLists[&list[0]] { // the locks of one variable share theirs
-				continue
-			}
-			seenLists[&list[0]] = true
-			for _, a := range list {
-				if !seen[a] {
-					seen[a] = true
-					all = append(all, passed{a, l})
-				}
+			if len(list) > 0 && !seen[&list[0]] { // the locks of one variable share theirs
+				seen[&list[0]] = true
+				all = append(all, mapped(list, func(a *configfile.Argument) passed { return passed{a, l} })...)
 			}
 		}
 	}
-	return all
+	return firsts(all, func(a passed) *configfile.Argument { return a.Argument })
 }
 
 func (a passed) candidate() candidate {
@@ -71,11 +64,7 @@ func (r *reader) optionsInCalls(options []specs.Option, named []candidate) (all 
 }
 
 func keysOf(settings []candidate) map[*configfile.Key]bool {
-	keys := map[*configfile.Key]bool{}
-	for _, c := range settings {
-		keys[c.Key] = true
-	}
-	return keys
+	return setOf(settings, func(c candidate) *configfile.Key { return c.Key })
 }
 
 // doubtArguments adds the doubts about the arguments of the selected locks.
@@ -100,7 +89,7 @@ func (v *view) doubtArguments() {
 			v.doubtHidden(a, mayBeLease)
 		case a.Kind == configfile.UnknownArgument:
 			d := v.pinnable(a.candidate(), fmt.Sprintf("%s gets %s, which lockcheck does not know", a.lock.name(), a.Key.Name))
-			d.Answer = v.leavingOut(a.candidate(), a.lock.Holder)
+			v.offerToLeaveOut(&d, a.candidate(), a.lock.Holder)
 			v.addDoubt(d)
 		case a.Kind == configfile.MistypedLease:
 			d := v.pinnable(a.candidate(), fmt.Sprintf("%s gets its lease as %s, which its library drops or misreads", a.lock.name(), typeNames[a.Type]))
@@ -119,7 +108,7 @@ var typeNames = map[specs.ValueType]string{specs.Digits: "a string", specs.Text:
 func (v *view) doubtHidden(a passed, mayBeLease bool) {
 	l, at := a.lock, a.candidate()
 	switch {
-	case v.isGiven(*l.option):
+	case v.flagAnswersFor(l):
 		v.addCaveat("assumed", l.call().place()+": the result assumes that the arguments which lockcheck cannot read change nothing but the lease.")
 	case !mayBeLease: // otherwise reportLocks asks for that flag
 		d := v.pinnable(at, l.name()+" has arguments that lockcheck cannot see")
@@ -150,7 +139,21 @@ func (v *view) doubtEffect(a passed) {
 	}
 }
 
-// leavingOut is the answer to a doubt about a place in a function, which no flag models.
-func (v *view) leavingOut(at candidate, holder string) string {
-	return cmp.Or(checkAlone("another lock", v.selectingBeside(at, holder)), "to leave it out, give the settings as flags in place of --config")
+// offerToLeaveOut answers a doubt about a place that no flag models. In code, that leaves out its function.
+func (v *view) offerToLeaveOut(d *Doubt, at candidate, holder string) {
+	shown := []candidate{at}
+	hasOtherLock := !at.in.Code
+	for _, p := range v.parts {
+		if p.lock != nil && p.lock.in == at.in && p.lock.Holder == holder {
+			shown = append(p.shown(), shown...)
+		} else {
+			hasOtherLock = hasOtherLock || p.lock != nil && p.hasLease()
+		}
+	}
+	if hasOtherLock {
+		d.leaveOut = v.exclusions(shown)
+	}
+	if d.leaveOut == nil {
+		d.Answer = "to leave it out, give the settings as flags in place of --config"
+	}
 }

@@ -100,7 +100,7 @@ func TestUnknownArgumentIsADoubtInEveryCall(t *testing.T) {
 	for _, s := range fullCalls {
 		name := strings.Fields(s.args)[0]
 		plain := s.withArgument(-1, "")
-		f, err := parse(File{Name: name, Text: []byte(plain.files[name])})
+		f, err := new(Settings).parse(File{Name: name, Text: []byte(plain.files[name])})
 		if err != nil || plain.leavesOpen() {
 			t.Errorf("%q is in doubt as it is: %v", plain.files[name], err)
 		}
@@ -186,7 +186,7 @@ var knownArguments = []scenario{
 	one("symfony", "a.php", "<?php $f->createLock('a', 9, true, 'hunter2');", "?a.php:1: this lock gets argument 4,"),
 	redsync("rs.NewMutex(k, redsync.WithMystery())", "?a.go:3: this lock gets WithMystery,"),
 	one("redis-py", "a.py#b", pythonClient+"def a():\n    r.lock('a', 9, fair=True)\ndef b():\n    r.lock('b', 9)", "--ttl 9s"+noDoubt),
-	redisPy(pythonClient+"def a():\n    r.lock('a', 9, fair=True)\ndef b():\n    r.lock('b', 9)", "?a.py:4: | check another lock alone with --config 'a.py#b'"),
+	redisPy(pythonClient+"def a():\n    r.lock('a', 9, fair=True)\ndef b():\n    r.lock('b', 9)", "?a.py:4: | if it does not apply, add --config 'a.py#not:a'"),
 	redisPy("locks.lock('a', lock_timeout=9)", "--ttl 9s"+noDoubt),
 	one("redis", "a.py", "cache.set('a', 1, timeout=9, nx=True)", "--ttl 9s"+noDoubt).with("--ttl=9s"),
 
@@ -262,7 +262,7 @@ func TestTypeOfLease(t *testing.T) {
 func TestExpiryOfAnotherKey(t *testing.T) {
 	const second, leased = "--ttl 9s | in a second command, on line ", "LOCK_EX = 9\nLock(r, 'job', ex=LOCK_EX)\n"
 	py := func(text, want string) scenario { return one("redis", "a.py", pythonClient+leased+text, want) }
-	const marker = "?a.py:5: this lock never expires | check the other lock alone with --config 'a.py#Lock' | !second command"
+	const marker = "?a.py:5: this lock never expires | \n--ttl 9s; | !second command | --config 'a.py#not:setnx'"
 	checkAll(t,
 		py("r.setnx('seen:' + id, 1)\nr.expire('hits', 9)", marker),
 		py("r.setnx('seen', 1)\nr.expire('seen:' + id, 9)", marker),

@@ -22,7 +22,7 @@ func TestSourceCode(t *testing.T) {
 		one("symfony", "a.php", "<?php\ndefine('LIMIT', 90);\n$lock = $factory->createLock('a', LIMIT);", "--ttl 1m30s"),
 		one("symfony", "a.php", "<?php\nreturn ['cache' => ['ttl' => 900], 'lock' => ['ttl' => env('T', 9)]];", "--ttl 9s | is only a default"),
 		one("redlock-rb", "a.rb", "LIMIT = 9 * 1000\nmanager.lock!('a', LIMIT) do\nend", "--ttl 9s"),
-		one("patroni", "gitlab.rb", "patroni['ttl'] = 40\nconfigure :loop_wait => 5, retry_timeout: 7", "--loop-wait 5s --retry-timeout 7s --ttl 40s"),
+		one("patroni", "gitlab.rb", "patroni['ttl'] = 40\nconfigure :loop_wait => 5, retry_timeout: 7", "--loop-wait 5s --retry-timeout 7s / --ttl 40s / --loop-wait 5s --retry-timeout 7s --ttl 40s"),
 		one("curator", "A.java", "import org.apache.curator.X;\nb.sessionTimeoutMs(9 * 1000);", "--session-timeout 9s"),
 		one("curator", "A.java", "import org.apache.kafka.X;\nb.sessionTimeoutMs(9 * 1000);", "A.java: no option found"),
 
@@ -68,7 +68,7 @@ func TestSourceCode(t *testing.T) {
 		js("const T = 9000\nconst g = (q, T) => f({lockDuration: T})", "a.ts:2:"+computed),
 		js("const T = 9000\nconst g = ({T}) => f({lockDuration: T})", "a.ts:2:"+computed),
 		js("const T = 9000\nclass A { m(T: number) { f({lockDuration: T}) } }", "a.ts:2:"+computed),
-		js("const lockDuration = 9000\nfunction g(lockDuration) { f({lockDuration}) }", "a.ts:2:"+computed),
+		js("const lockDuration = 9000\nfunction g(lockDuration) { f({lockDuration}) }", "?a.ts:2:"+computed),
 		js("const T = 9000\nfunction g(n = T) { if (T) { f({lockDuration: T}) } }", "--ttl 9s"),
 		one("redis-py", "a.py", "T = 9\ndef f(self, T=1):\n    r.lock('a', timeout=T)", "a.py:3:"+computed),
 		one("redis-py", "a.py", "T = 9\nf = lambda r, T: r.lock('a', timeout=T)", "a.py:2:"+computed),

@@ -40,6 +40,7 @@ func (r *reader) count(v *view, o specs.Option) {
 		}
 		origin := fmt.Sprintf("%s: %s, with %d addresses,", longest.place(), longest.path(), most)
 		r.assign(flags, origin, true)
+		r.readFiles[longest.in] = true
 		r.record(origin, o, value, flags, nil)
 	}
 }

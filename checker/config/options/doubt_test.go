@@ -6,11 +6,11 @@ func TestOtherCreationsMayHaveTheDefault(t *testing.T) {
 	const worker, alone = "new Worker(a, f, {lockDuration: 9000})\n", "--ttl 9s"
 	js := func(text, want string) scenario { return one("bullmq", "a.ts", text, want) }
 	checkAll(t,
-		js(worker+"new Worker(b, f, {})", "?a.ts:2: another Worker has no lockDuration | alternatives: default."),
-		js(worker+"new Worker<Job<Mail>>(b, f)\nnew Worker(c, f, {connection})", "?a.ts:2: another Worker | alternatives: default."),
-		js("const o: Options = {lockDuration: 9000}\nnew Worker(a, f, o)\nnew Worker(b, f, {...o})\nnew Worker(c, f)", "?a.ts:4: another Worker"),
-		js("const mail = "+worker+"const sms = new Worker(b, f)", "?a.ts:2: | check the first alone with --config 'a.ts#mail'"),
-		two("bullmq", ".js", worker, "new Worker(b, f)", "?b.js:1: another Worker"),
+		js(worker+"new Worker(b, f, {})", "default / --ttl 9s"),
+		js(worker+"new Worker<Job<Mail>>(b, f)\nnew Worker(c, f, {connection})", "default / --ttl 9s"),
+		js("const o: Options = {lockDuration: 9000}\nnew Worker(a, f, o)\nnew Worker(b, f, {...o})\nnew Worker(c, f)", "default / --ttl 9s"),
+		js("const mail = "+worker+"const sms = new Worker(b, f)", "default / --ttl 9s"),
+		two("bullmq", ".js", worker, "new Worker(b, f)", "default / --ttl 9s"),
 		js(worker+worker+"new Queue(a)", alone),
 		js(worker+"new Worker(b, f)", "--ttl 5s").with("--ttl=5s"),
 		one("bullmq", "a.ts#mail", "const mail = "+worker+"const sms = new Worker(b, f)", alone),
@@ -65,29 +65,29 @@ func TestCallWithTwoReadings(t *testing.T) {
 
 func TestFlagReplacesOnlyOneLease(t *testing.T) {
 	const a, b = pythonClient + "def a():\n    r.lock('a', timeout=", ")\ndef b():\n    r.lock('b', timeout="
-	const both = "a.py:4: | --ttl would replace both; select one with --config 'a.py#a' or --config 'a.py#b'"
+	const both = "a.py:4: | --ttl would replace both; select one with --config a.py --config 'a.py#not:b' or --config a.py --config 'a.py#not:a'"
 	const charts = "api: {leaseDuration: 20s}\nweb: {leaseDuration: "
 	const jobs = "@SchedulerLock(name = \"a\", lockAtMostFor = \"2s\")\nvoid a() {}\n@SchedulerLock(name = \"b\")\nvoid b() {}"
 	checkAll(t,
-		redisPy(a+"2"+b+"n)", both).with("--ttl=7s"),
+		redisPy(a+"2"+b+"n)", "--ttl 2s / --ttl 7s").with("--ttl=7s"),
 		redisPy(a+"2"+b+"3)", both).with("--ttl=7s"),
 		redisPy(a+"m"+b+"n)", both).with("--ttl=7s"),
-		redisPy(a+"2"+b+"None)", both).with("--ttl=7s"),
+		redisPy(a+"2"+b+"None)", "a.py:4: | --ttl would replace both").with("--ttl=7s"),
 		redisPy(a+"n"+b+"n)", "--ttl 7s").with("--ttl=7s"),
 		redisPy(a+"60"+b+"6 * 10)", "--ttl 7s").with("--ttl=7s"),
 		one("redis-py", "a.py#b", a+"2"+b+"n)", "--ttl 7s").with("--ttl=7s"),
-		redisPy(a+"m"+b+"n)", "a.py:4: | give the value with --config 'a.py#a' --lock_timeout"),
-		redisPy(a+"2"+b+"n)", "?a.py:6: | give its lease with --config 'a.py#b' --lock_timeout | --ttl 2s;"),
+		redisPy(a+"m"+b+"n)", "a.py:4: lock.timeout is computed, not a plain literal | --config 'a.py#not:b'"),
+		redisPy(a+"2"+b+"n)", "?a.py:6: | \n--ttl 2s; | --config 'a.py#not:b'"),
 
 		one("k8s-lease", "a.yml", charts+"30s}", "a.yml:1: | would replace both").with("--lease-duration=7s"),
-		one("k8s-lease", "a.yml", charts+"$T}", "a.yml:1: | would replace both").with("--lease-duration=7s"),
-		one("k8s-lease", "a.yml", charts+"$T}", "a.yml:2: | give the value with --config 'a.yml#web' --leader-elect-lease-duration"),
-		one("k8s-lease", "a.yml", charts+"30s}", "a.yml:2: | select one with | !give the value"),
+		one("k8s-lease", "a.yml", charts+"$T}", "--lease-duration 7s / --lease-duration 20s").with("--lease-duration=7s"),
+		one("k8s-lease", "a.yml", charts+"$T}", "?a.yml:2: leaseDuration is an unresolved placeholder | \n--lease-duration 20s; | --config 'a.yml#not:web'"),
+		one("k8s-lease", "a.yml", charts+"30s}", "--lease-duration 20s / --lease-duration 30s | !give the value"),
 		one("k8s-lease", "a.yml", charts+"20s}", "--lease-duration 7s").with("--lease-duration=7s"),
 
 		one("shedlock-redis", "A.java", jobs, "?A.java:3: | give its lease with --defaultLockAtMostFor"),
-		one("shedlock-redis", "A.java", jobs, "A.java:1: | would replace both").with("--lockAtMostFor=1h"),
-		one("shedlock-redis", "A.java", jobs, "?A.java:1: | \n--ttl 1h; | alternatives: --ttl 2s instead.").with("--defaultLockAtMostFor=1h"),
+		one("shedlock-redis", "A.java", jobs, "--ttl 2s / --ttl 1h").with("--lockAtMostFor=1h"),
+		one("shedlock-redis", "A.java", jobs, "--ttl 2s / --ttl 1h").with("--defaultLockAtMostFor=1h"),
 	)
 }
 
@@ -98,7 +98,7 @@ func TestMissingImport(t *testing.T) {
 		return one("k8s-lease", "application.yml", "leaseDuration: 60s\nspring.config.import: "+target, want)
 	}
 	checkAll(t,
-		compose("    env_file: prod.env", "?compose.yaml:4: | --config - < compose.yaml | alternatives: unknown."),
+		compose("    env_file: prod.env", "?compose.yaml:4: | --config 'compose.yaml#not:env_file' | alternatives: unknown."),
 		compose("    env_file: [{path: prod.env}]", "?compose.yaml:4: | alternatives: unknown."),
 		compose("    env_file: [{path: prod.env, required: false}]", found),
 		compose("  db: {env_file: db.env}", found),

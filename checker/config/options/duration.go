@@ -76,10 +76,10 @@ func multiply(duration string, n int) (string, error) {
 	return format(d * time.Duration(n)), nil
 }
 
+var shortUnits = strings.NewReplacer("h0m0s", "h", "m0s", "m", "µ", "u")
+
 // format writes 5m for 5m0s.
-func format(d time.Duration) string {
-	return strings.NewReplacer("h0m0s", "h", "m0s", "m", "µ", "u").Replace(d.String())
-}
+func format(d time.Duration) string { return shortUnits.Replace(d.String()) }
 
 func sameValue(a, b string) bool {
 	x, errX := time.ParseDuration(a)

@@ -32,8 +32,8 @@ func TestReadFile(t *testing.T) {
 		// A flag replaces the value, and not what the option implies.
 		{"redisson", "leaseTime: ${T}", params{"ttl": "5s"}, "--renewal off --ttl 5s\n"},
 		{"pg-advisory", "idle_session_timeout=${T}", params{"wait-timeout": "5s"}, "--idle-session ends --wait-timeout 5s\n"},
-		{"redisson", "leaseTime: 5s", params{"renewal": "checked"}, "--renewal checked --ttl 5s\nc:1: leaseTime 5s is --ttl 5s\n"},
-		{"k8s-lease", "args:\n- --leader-elect=$(E)\nleaseDuration: 20s", params{"leader-elect": "true"}, "--lease-duration 20s\n"},
+		{"redisson", "leaseTime: 5s", params{"renewal": "checked"}, "--renewal checked --ttl 5s\nchecks the lock at c:1\nc:1: leaseTime 5s is --ttl 5s\n"},
+		{"k8s-lease", "args:\n- --leader-elect=$(E)\n- --lease-duration=20s", params{"leader-elect": "true"}, "--lease-duration 20s\n"},
 	} {
 		if err := os.WriteFile("c", []byte(c.text), 0o600); err != nil {
 			t.Fatal(err)

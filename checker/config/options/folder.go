@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -46,17 +47,22 @@ type listing struct {
 
 // listUnnamed lists the files beside the given ones, and those below a folder if it has a Dir.
 func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, error) {
-	var folders []Folder
+	var folders, springs []Folder
 	if below.Dir != "" {
 		folders = append(folders, below)
 	}
 	for _, f := range given {
-		if dir := filepath.Dir(f.name); textfile.IsRegular(f.name) && !slices.ContainsFunc(folders, func(in Folder) bool { return in.Dir == dir }) {
-			folders = append(folders, Folder{dir, below.Exclude, below.Skip, true})
+		if f.text == "" || !textfile.IsRegular(f.name) {
+			continue
+		}
+		folders = appendFolder(folders, Folder{filepath.Dir(f.name), below.Exclude, below.Skip, true})
+		isNotSprings := func(name string) bool { return !hasSpringName(name) || below.Skip != nil && below.Skip(name) }
+		for _, dir := range springFolders(f) {
+			springs = appendFolder(springs, Folder{dir, below.Exclude, isNotSprings, true})
 		}
 	}
 	l, seen := &listing{unreadable: map[string]error{}}, map[string]bool{}
-	for _, in := range folders {
+	for _, in := range slices.Concat(folders, springs) {
 		names, err := textfile.Find(in.Dir, maxEntries, func(name string, isFolder bool) bool {
 			isThisFile := func(g *file) bool { return textfile.Same(name, g.name) }
 			if ctx.Err() != nil || seen[name] || !in.includes(name, isFolder) || slices.ContainsFunc(given, isThisFile) {
@@ -85,6 +91,29 @@ func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, er
 	return l, ctx.Err()
 }
 
+func appendFolder(folders []Folder, folder Folder) []Folder {
+	info, err := os.Stat(folder.Dir)
+	if err != nil || !info.IsDir() || slices.ContainsFunc(folders, func(in Folder) bool { return in.Dir == folder.Dir }) {
+		return folders
+	}
+	return append(folders, folder)
+}
+
+// springFolders returns those from which Spring loads its files, if a file is part of such a program.
+func springFolders(f *file) (dirs []string) {
+	if project, _, isInProject := strings.Cut(filepath.ToSlash(f.name), "src/main/"); isInProject {
+		dirs = []string{filepath.Clean(project), filepath.Join(project, springResources)}
+	} else if dir := filepath.Dir(f.name); hasSpringName(f.name) && filepath.Base(dir) == "config" {
+		dirs = []string{filepath.Dir(dir)}
+	} else if hasSpringName(f.name) {
+		dirs = []string{dir}
+	}
+	for _, dir := range dirs {
+		dirs = append(dirs, filepath.Join(dir, "config"))
+	}
+	return dirs
+}
+
 var testSource = regexp.MustCompile(`(?:^|/)(?:test_[^/]*|[^/]*(?:[._](?:test|spec)|Tests?)\.\w+)$`)
 
 func (in Folder) includes(name string, isFolder bool) bool {
@@ -98,7 +127,7 @@ func (in Folder) includes(name string, isFolder bool) bool {
 }
 
 // parse returns those of the files that mention one of the keys, except lockcheck's own.
-func (l *listing) parse(ctx context.Context, files, keys []string) (all []*file, err error) {
+func (l *listing) parse(ctx context.Context, s *Settings, files, keys []string) (all []*file, err error) {
 	for _, name := range files {
 		if ctx.Err() != nil {
 			break
@@ -108,10 +137,10 @@ func (l *listing) parse(ctx context.Context, files, keys []string) (all []*file,
 			l.unreadable[name] = errors.Unwrap(err)
 			continue
 		}
-		if !mentionsAny(text, keys) || ownReport().Match(text[:min(len(text), 1000)]) {
+		if !mentionsAny(text, keys) || ownReport().Match(atMost(1000, text)) {
 			continue
 		}
-		f, err := parse(File{Name: name, Text: text})
+		f, err := s.parse(File{Name: name, Text: text})
 		if f == nil {
 			continue
 		}
@@ -127,19 +156,11 @@ func (l *listing) parse(ctx context.Context, files, keys []string) (all []*file,
 
 // notSearched names the files that could not be read in a sentence, or returns "".
 func (l *listing) notSearched() string {
-	var all []string
-	for _, name := range slices.Sorted(maps.Keys(l.unreadable)) {
-		all = append(all, fmt.Sprintf("%s (%v)", phrase.Quote(name), l.unreadable[name]))
-	}
-	return listSentence("These files may set an option, but could not be searched", all)
-}
-
-// listSentence returns a sentence with the first items, or "" if there are none.
-func listSentence(opening string, items []string) string {
-	if len(items) == 0 {
+	if len(l.unreadable) == 0 {
 		return ""
 	}
-	return opening + ": " + phrase.First(items, maxChoices) + "."
+	withReason := func(name string) string { return fmt.Sprintf("%s (%v)", phrase.Quote(name), l.unreadable[name]) }
+	return "These files may set an option, but could not be searched: " + phrase.First(mapped(slices.Sorted(maps.Keys(l.unreadable)), withReason), maxChoices) + "."
 }
 
 // ownReport matches the start of the JSON and JUnit files that lockcheck writes.
@@ -150,9 +171,7 @@ var ownReport = sync.OnceValue(func() *regexp.Regexp {
 // searchKeys returns the names of the options, and of the keys and variables through which
 // another file can change a setting that is read.
 func (r *reader) searchKeys(read []candidate) (keys []string) {
-	for _, o := range slices.Concat(r.wanted, r.Options) {
-		keys = append(keys, o.Names()...)
-	}
+	keys = slices.Concat(mapped(slices.Concat(r.wanted, r.Options), specs.Option.Names)...)
 	for _, c := range read {
 		names := c.Address.Names()
 		if keys = append(keys, cmp.Or(c.Variable, names[0]), names[max(0, len(names)-2)]); c.Part.Kind != "" {
@@ -179,7 +198,7 @@ func (r *reader) placesInSources(ctx context.Context, l *listing) (all []report.
 	}
 
 	for name := range slices.Chunk(l.source, 1) { // only one is in memory at a time
-		files, err := l.parse(ctx, name, keys)
+		files, err := l.parse(ctx, r.Settings, name, keys)
 		if err != nil {
 			return nil, err
 		}
@@ -202,21 +221,20 @@ func (r *reader) placesInSources(ctx context.Context, l *listing) (all []report.
 // unnamed returns a reader of a file that the user has not named. Its options include the
 // variables of the settings that are read, and the keys and patches that would remove those.
 func (r *reader) unnamed(f *file, read []candidate) *reader {
-	other, slots := r.newReader([]*file{f}), map[slot]bool{}
-	for _, c := range read {
-		slots[slotOf(c.Part, c.Address)] = true
-	}
-	_ = other.find(func(c candidate) bool { return slots[slotOf(c.Part, c.Address)] }) // past its limit, the first options are enough
+	other, slots := r.newReader([]*file{f}), setOf(read, candidate.slot)
+	_ = other.find(func(c candidate) bool { return slots[c.slot()] }) // past its limit, the first options are enough
 	defined := indexVariables([]*file{f})
 	add := func(s *configfile.Setting, c candidate) {
-		if !slices.ContainsFunc(other.named, func(d candidate) bool { return d.Key == s.Key }) {
-			other.named = append(other.named, candidate{located: located{s, f}, match: match{option: c.option, unit: c.unit}})
+		if i := slices.IndexFunc(other.named, func(d candidate) bool { return d.Key == s.Key }); i >= 0 {
+			other.named[i].changesRead = true
+			return
 		}
+		other.named = append(other.named, candidate{located: located{s, f}, match: match{option: c.option, unit: c.unit}, changesRead: true})
 	}
 	repeats := func(s *configfile.Setting, c candidate) bool {
 		return slices.ContainsFunc(other.named, func(d candidate) bool { return d.option.Name == c.option.Name && d.Address.Within(s.Address) })
 	}
-	read = read[:min(len(read), maxValues)]
+	read = atMost(maxValues, read)
 	for _, c := range read {
 		for _, d := range defined.definitions(c.Variable) {
 			if c.sees(d) && d.Variable != c.Variable {

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/report/phrase"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -15,7 +14,7 @@ func readText(product string, files ...File) string {
 	if err := s.ReadFiles(files); err != nil {
 		return err.Error()
 	}
-	got := phrase.Flags(s.Flags()) + ";"
+	got := describeReadings(s) + ";"
 	for _, c := range s.Caveats {
 		if !isAssumption(c) {
 			got += " " + c.Text
@@ -58,9 +57,9 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"redis-py", "a.py", "r.lock('a', 9)\nr.lock('a', blocking=False)", "--ttl 9s;"},
 		{"spring-redis", "A.java", `new RedisLockRegistry(factory, "a", 9000L);`, "--ttl 9s;"},
 		{"redisson", "A.java", "lock.tryLockAsync(1, 9, SECONDS, thread); lock.tryLock(2, SECONDS);", "--renewal off --ttl 9s;"},
-		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nlock.lock(lease, unit);", "A.java:2: leaseTime is computed"},
-		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nvoid f(TimeUnit u) { lock.lock(5, u); }", "A.java:2: leaseTime is computed"},
-		{"redisson", "A.kt", "c.setLockWatchdogTimeout(9000)\nfun f(u: TimeUnit) { lock.tryLock(1, 5, u) }", "A.kt:2: leaseTime is computed"},
+		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nlock.lock(lease, unit);", "--ttl 9s; A.java:2: leaseTime is computed"},
+		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nvoid f(TimeUnit u) { lock.lock(5, u); }", "--ttl 9s; A.java:2: leaseTime is computed"},
+		{"redisson", "A.kt", "c.setLockWatchdogTimeout(9000)\nfun f(u: TimeUnit) { lock.tryLock(1, 5, u) }", "--ttl 9s; A.kt:2: leaseTime is computed"},
 		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nvoid f(String id) { rows.lock(5, id); }", "--ttl 9s;"},
 
 		// Text for people sets nothing, but may hold the value.
@@ -70,8 +69,8 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"bullmq", "a.js", "new Worker(q, f, {lockDuration, lockRenewTime: 1000})", "a.js:1: lockDuration is computed"},
 		{"curator", "a.yml", "zookeeper: {tickTime: 3000, timeout: 5000}", "a.yml:1: timeout resembles sessionTimeoutMs"},
 		{"consul-go", "a.go", `e := api.SessionEntry{TTL: "10s", LockDelay: time.Second}`, "a.go:1: TTL resembles SessionTTL"},
-		{"curator", "a.yml", "tickTime: 500\n---\ntickTime: 3000", "a.yml:3: tickTime 3000 conflicts with a.yml:1: tickTime 500"},
-		{"pg-advisory", "a.conf", "tcp_user_timeout = 9000\ntcp_user_timeout = 0", "a.conf:2: tcp_user_timeout 0 conflicts with a.conf:1"},
+		{"curator", "a.yml", "tickTime: 500\n---\ntickTime: 3000", "--max-session-timeout 10s --min-session-timeout 1s --tick 500ms / --max-session-timeout 1m"},
+		{"pg-advisory", "a.conf", "tcp_user_timeout = 9000\ntcp_user_timeout = 0", "--tcp-user-timeout 9s / default"},
 		{"bullmq", "a.js", "new Worker(q, f, {\nlockDuration: 5 * minute })", "a.js:2: lockDuration is computed, not a plain literal; write a literal, or give the value with --lockDuration"},
 		{"k8s-lease", "a.yaml", "x: {leaseDuration: 60s, renewInterval: 40s}", "a.yaml:1: renewInterval resembles leader-elect-renew-deadline"},
 		{"k8s-lease", "a.yaml", "leaseDuraton: 60s", "a.yaml:1: leaseDuraton resembles"},

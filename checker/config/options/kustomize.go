@@ -1,6 +1,7 @@
 package options
 
 import (
+	"cmp"
 	"path"
 	"path/filepath"
 	"slices"
@@ -29,13 +30,9 @@ func patchesOf(f *file, settings []candidate) (all []candidate) {
 func isEmbedded(s *configfile.Setting) bool { return strings.HasPrefix(s.Address.String(), "patches") }
 
 // patches returns the operations and directives, and the command lines and nulls of the strategic
-// merge patches: those inside a kustomization, and resources without an image.
+// merge patches: those inside a kustomization, resources without an image, and those that an earlier file has too.
 func (f *file) patches() (all []*configfile.Setting) {
-	complete := map[*configfile.Part]bool{}
-	for i := range f.Settings {
-		s := &f.Settings[i]
-		complete[s.Part] = complete[s.Part] || completesWorkload(s)
-	}
+	complete := setOf(filter(f.Settings, completesWorkload), func(s configfile.Setting) *configfile.Part { return s.Part })
 	for i := range f.Settings {
 		s := &f.Settings[i]
 		if s.Patches != nil {
@@ -43,7 +40,7 @@ func (f *file) patches() (all []*configfile.Setting) {
 			continue
 		}
 		replacesWhole := s.Null || s.Key.Name == "args" || s.Key.Name == "command"
-		inPartialResource := f.later && s.Part.Kind != "" && !complete[s.Part]
+		inPartialResource := f.later && s.Part.Kind != "" && (!complete[s.Part] || f.repeats[s.Part])
 		if replacesWhole && (isEmbedded(s) || inPartialResource) {
 			patch := *s
 			patch.Patches = configfile.ResourcePath(s.Address)
@@ -59,40 +56,36 @@ func (f *file) patchTouches(s *configfile.Setting, c candidate) bool {
 	return c.in != f && c.Part.Kind != "" && s.Touches(c.Setting)
 }
 
+// doubtPatches adds a doubt for each file with a patch that may remove or replace a setting of another.
 func (v *view) doubtPatches() {
-	settings := slices.DeleteFunc(slices.Clone(v.kept[:min(len(v.kept), maxValues)]), func(c candidate) bool { return c.Part.Kind == "" || v.isGiven(*c.option) })
+	settings := slices.DeleteFunc(slices.Clone(atMost(maxValues, v.kept)), func(c candidate) bool { return c.Part.Kind == "" || v.isGiven(*c.option) })
 	if len(settings) == 0 || len(v.files) == 1 {
 		return
 	}
 	resources := map[[2]string]*file{} // the first file of each
-	for _, f := range slices.Backward(v.files) {
-		for _, part := range f.outline.Parts() {
-			resources[[2]string{part.Kind, part.Name}] = f
-		}
-	}
 	for _, f := range v.files {
-		var lost []candidate
-		var first candidate
+		f.repeats = map[*configfile.Part]bool{}
+		for _, part := range f.outline.Parts() {
+			id := [2]string{part.Kind, part.Name}
+			resources[id] = cmp.Or(resources[id], f)
+			f.repeats[part] = resources[id] != f
+		}
+		for _, c := range v.named { // such a resource is a part, and is checked itself
+			delete(f.repeats, c.Part)
+		}
+
 		own := v.where(func(c candidate) bool { return c.in == f })
 		for _, s := range f.patches() {
 			// Unless a patch names its resource, the kustomization chooses that.
-			named := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || resources[[2]string{s.Part.Kind, s.Part.Name}] != f)
-			for _, c := range settings {
-				_, repeated := ofOption(slices.Concat(own, lost), c.option)
-				mayBeTarget := !named || s.Part.SameResource(c.Part)
-				if !repeated && mayBeTarget && f.patchTouches(s, c) {
-					if lost = append(lost, c); len(lost) == 1 {
-						first = candidate{located: located{s, f}, match: match{option: c.option}}
-					}
-				}
+			isNamed := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || resources[[2]string{s.Part.Kind, s.Part.Name}] != f)
+			if i := slices.IndexFunc(settings, func(c candidate) bool {
+				return !hasOption(own, c.option) && (!isNamed || s.Part.SameResource(c.Part)) && f.patchTouches(s, c)
+			}); i >= 0 {
+				d := v.pinnable(candidate{located: located{s, f}}, "the patch may remove or replace "+settings[i].origin())
+				d.Answer = renderAnswer
+				v.addDoubt(d)
+				break
 			}
-		}
-		if lost != nil {
-			d := v.pinnable(first, "the patch may remove or replace "+lost[0].origin())
-			d.Answer = renderAnswer
-			// A patch may also put in a value that lockcheck cannot attribute to the option.
-			d.lost, d.added = lost, []candidate{first}
-			v.addDoubt(d)
 		}
 	}
 }
@@ -100,19 +93,15 @@ func (v *view) doubtPatches() {
 func (f *file) isKustomization() bool { return f.Entries != nil }
 
 // fromPatches returns the selected settings that stand in a patch, whether or not a later file overrides them.
-func (r *reader) fromPatches(kustomizations []*file) (all []candidate) {
+func (r *reader) fromPatches(kustomizations []*file) []candidate {
 	isPatch := map[*configfile.Part]bool{}
-	for _, c := range r.named {
-		if _, known := isPatch[c.Part]; !known {
-			isPatch[c.Part] = len(isPatch) >= maxValues || r.isPatch(c.located, kustomizations) // so many are not examined
-		}
-		isInside := c.in.isKustomization() && isEmbedded(c.Setting)
-		isFromPatch := isPatch[c.Part] || isInside
-		if isFromPatch && r.selection.keeps(c) && !r.isGiven(*c.option) {
-			all = append(all, c)
-		}
+	for i, c := range firsts(r.named, func(c candidate) *configfile.Part { return c.Part }) {
+		isPatch[c.Part] = i >= maxValues || r.isPatch(c.located, kustomizations) // so many are not examined
 	}
-	return all
+	return filter(r.named, func(c candidate) bool {
+		isFromPatch := isPatch[c.Part] || c.in.isKustomization() && isEmbedded(c.Setting)
+		return isFromPatch && r.selection.keeps(c) && !r.isGiven(*c.option)
+	})
 }
 
 // isPatch reports whether the document of a setting is a patch: a list of operations, a file that a
@@ -131,31 +120,28 @@ func (r *reader) isPatch(l located, kustomizations []*file) bool {
 		return l.in.JSONPatch
 	}
 
-	isComplete := slices.ContainsFunc(l.in.Settings, func(s configfile.Setting) bool { return s.Part == l.Part && completesWorkload(&s) })
-	if slices.Contains(l.Address.Names(), "containers") && !isComplete {
+	if slices.Contains(l.Address.Names(), "containers") && !l.in.isComplete(l.Part) {
 		return true
 	}
 	earlier := r.files[:slices.Index(r.files, l.in)]
 	return slices.ContainsFunc(earlier, func(f *file) bool { return slices.ContainsFunc(f.outline.Parts(), l.Part.SameResource) })
 }
 
-func completesWorkload(s *configfile.Setting) bool {
+func (f *file) isComplete(resource *configfile.Part) bool {
+	return resource.Kind != "" && slices.ContainsFunc(f.Settings, func(s configfile.Setting) bool { return s.Part == resource && completesWorkload(s) })
+}
+
+func completesWorkload(s configfile.Setting) bool {
 	return s.Key.Name == "image" || s.Key.Name == "selector"
 }
 
 // doubtPatchedValues handles the values of patches, once a kustomization shows that Kustomize merges the files.
 func (v *view) doubtPatchedValues() {
-	kustomizations := slices.DeleteFunc(slices.Clone(v.files), func(f *file) bool { return !f.isKustomization() })
-	if len(kustomizations) == 0 {
+	kustomizations := filter(v.files, (*file).isKustomization)
+	if kustomizations == nil {
 		return
 	}
-	doubted := map[*file]bool{}
-	for _, c := range v.fromPatches(kustomizations) {
-		affectsCheck := len(flagsOf(*c.option)) > 0 || c.option.Loop || c.isRequired()
-		if doubted[c.in] || !affectsCheck {
-			continue
-		}
-		doubted[c.in] = true
+	for _, c := range firsts(filter(v.fromPatches(kustomizations), v.affectsCheck), func(c candidate) *file { return c.in }) {
 		d := v.pinnable(c, c.keyName()+c.shown()+" is in a patch, and only Kustomize knows whether that applies")
 		d.Answer = renderAnswer
 		v.addDoubt(d)
@@ -194,13 +180,8 @@ func (r *reader) kustomizePlaces() (all []report.Occurrence) {
 
 // kustomizations returns the given ones, and those in the folders of the other files.
 func (r *reader) kustomizations() (all []*file) {
-	seen := map[string]bool{}
-	for _, f := range r.files {
-		if f.isKustomization() {
-			all = append(all, f)
-			seen[filepath.Dir(f.name)] = true
-		}
-	}
+	all = filter(r.files, (*file).isKustomization)
+	seen := setOf(all, func(f *file) string { return filepath.Dir(f.name) })
 	for _, f := range r.files {
 		dir := filepath.Dir(f.name)
 		if seen[dir] || !f.Nested || !textfile.IsRegular(f.name) {
@@ -208,7 +189,7 @@ func (r *reader) kustomizations() (all []*file) {
 		}
 		seen[dir] = true
 		for _, name := range configfile.KustomizationNames {
-			if k, err := parse(File{Name: filepath.ToSlash(filepath.Join(dir, name))}); err == nil && k.isKustomization() {
+			if k, err := r.parse(File{Name: filepath.ToSlash(filepath.Join(dir, name))}); err == nil && k.isKustomization() {
 				all = append(all, k)
 			}
 		}

@@ -1,10 +1,8 @@
 package options
 
 import (
-	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"lockcheck/checker/config/configfile"
 	"lockcheck/checker/report/phrase"
@@ -12,7 +10,7 @@ import (
 )
 
 // Source code acquires a lock with one of the product's calls, and each such call is a lock of its
-// own. This file finds them, and decides whose lease is checked. uncovered.go handles the others.
+// own. This file finds them and their leases. unknown.go handles those whose lease is unknown.
 
 // A lock is one of the product's calls in a file.
 type lock struct {
@@ -30,17 +28,9 @@ type lockView struct {
 	selectedLocks, unselectedLocks []lock
 	lineSelectsLock                bool
 
-	leases      map[*configfile.Key]candidate // of the selected locks
-	otherLeases map[*configfile.Key]bool      // those of them that the result is not about
-	// unread holds the settings that were dropped, and that no alternative checks either.
-	unread         map[*configfile.Key]bool
-	noLeases       map[*configfile.Key]bool // see dropOtherLibraries
-	possibleLeases []candidate              // see setAsidePossibleLeases
-	namedLeases    []candidate              // the settings that give the lease, but not in a call
-
-	defaultSettings []candidate            // for the locks that have no value of their own
-	byJob           map[string][]candidate // see settingsOfJob
-	problems        []string               // the leaseOf each selected lock
+	leases   map[*configfile.Key]candidate // of the selected locks; the first, if one has several values
+	unread   map[*configfile.Key]bool      // the settings and calls that no check has
+	noLeases map[*configfile.Key]bool      // see dropOtherLibraries
 }
 
 // call returns the lock's place, in the form that errors and selectors need.
@@ -123,15 +113,13 @@ func (r *reader) findLocks() error {
 }
 
 // foreignLocks returns a SET NX beside the product's calls, or the other lock calls beside its SET NX.
-func (r *reader) foreignLocks(f *file) (all []lock) {
+func (r *reader) foreignLocks(f *file) []lock {
 	isOwn := func(call *configfile.LockCall) bool { return call.Spec.IsOf(r.product) }
 	own := slices.IndexFunc(f.Locks, isOwn)
-	for _, call := range f.Locks {
-		if own >= 0 && !isOwn(call) && call.BesideLock != f.Locks[own].BesideLock {
-			all = append(all, lock{LockCall: call, in: f, ignored: f.ignored[call.Key]})
-		}
-	}
-	return all
+	others := filter(f.Locks, func(call *configfile.LockCall) bool {
+		return own >= 0 && !isOwn(call) && call.BesideLock != f.Locks[own].BesideLock
+	})
+	return mapped(others, func(call *configfile.LockCall) lock { return lock{LockCall: call, in: f, ignored: f.ignored[call.Key]} })
 }
 
 // takeValue gives a setting the value that its lock call has calculated or rounded, if any.
@@ -155,10 +143,6 @@ func (l lock) leaseCandidate() candidate {
 	return candidate{located: located{l.Lease, l.in}, match: m}
 }
 
-// isUnpinned reports whether c is a lease that a gate's pins do not have yet. The gate must then
-// check the same values as before, so such a lease takes the place of no other setting.
-func (c candidate) isUnpinned() bool { return c.byCall && c.in.gated && !c.in.confirmed[c.Key] }
-
 // isChosen reports whether the user has selected this very setting.
 func (v *view) isChosen(c candidate) bool {
 	return v.selection.hasLine(c) || v.selection.pointsAtKey(c)
@@ -173,7 +157,9 @@ func (v *view) selectLocks() {
 	}
 	kept := map[*configfile.Key]candidate{}
 	for _, c := range v.kept {
-		kept[c.Key] = c
+		if _, isRepeated := kept[c.Key]; !isRepeated || !c.isValid() {
+			kept[c.Key] = c
+		}
 	}
 
 	// A line selects one lock. If it is that of a constant, the lock is the one that uses it.
@@ -188,12 +174,13 @@ func (v *view) selectLocks() {
 	}
 	v.lineSelectsLock = slices.ContainsFunc(v.locks, isOnLine)
 	selectsLine := v.lineSelectsLock || slices.ContainsFunc(v.kept, v.selection.hasLine)
+	selectsOtherLease := slices.ContainsFunc(v.kept, func(c candidate) bool { return v.selection.hasLine(c) && v.setsLease(c) })
 	unselected := map[*configfile.Key]bool{}
 	for _, l := range v.locks {
 		lease, hasLease := kept[l.key]
 		isKept := hasLease || l.key == nil && !l.ignored && v.selection.keeps(l.call())
-		lineExcludes := !isOnLine(l) && (v.lineSelectsLock || selectsLine && !hasLease)
-		if !isKept || lineExcludes {
+		lineExcludes := !isOnLine(l) && (v.lineSelectsLock || selectsOtherLease || selectsLine && !hasLease)
+		if !isKept || lineExcludes || v.selection.excludes(l.call().located) {
 			v.unselectedLocks = append(v.unselectedLocks, l)
 			unselected[l.key] = true
 			continue
@@ -203,17 +190,12 @@ func (v *view) selectLocks() {
 			v.leases[l.key] = lease
 		}
 	}
-	v.drop(func(c candidate) bool {
-		if unselected[c.Key] {
-			v.outside = append(v.outside, c)
-		}
-		return unselected[c.Key]
-	})
+	v.leaveOut(func(c candidate) bool { return unselected[c.Key] })
 }
 
 // setsLease reports whether a setting gives the locks' lease a known length.
 func (v *view) setsLease(c candidate) bool {
-	return c.isValid() && c.meaning().flags[v.locks[0].option.Flag] != ""
+	return c.isValid() && c.meaning().flags[v.main.Flag] != ""
 }
 
 // usesDefault reports whether a lock surely gets the default lease, as Redisson's does with a leaseTime of -1.
@@ -238,35 +220,6 @@ func (v *view) dropMissingLeases() {
 	v.drop(func(c candidate) bool { return missing[c.Key] })
 }
 
-// chooseLease keeps the leases that the result is about, and moves the others to v.otherLeases.
-func (v *view) chooseLease() {
-	if v.selectedLocks == nil {
-		return
-	}
-	var leases []candidate // of the calls
-	for _, c := range v.kept {
-		if _, isLease := v.leases[c.Key]; isLease {
-			leases = append(leases, c)
-		} else if v.setsLease(c) {
-			v.namedLeases = append(v.namedLeases, c)
-		}
-		if c.job == jobDefault || v.isDefaultLease(c) {
-			v.defaultSettings = append(v.defaultSettings, c)
-		}
-	}
-
-	v.defaultSettings = distinct(v.defaultSettings)
-
-	isOther := v.otherLeaseTest(leases, distinct(v.namedLeases))
-	v.otherLeases = map[*configfile.Key]bool{}
-	for _, c := range leases {
-		if isOther(c) {
-			v.otherLeases[c.Key], v.unread[c.Key] = true, !c.isValid()
-		}
-	}
-	v.drop(func(c candidate) bool { return v.otherLeases[c.Key] })
-}
-
 // defaultFlag returns the name under which a flag gives only the default lease, or "".
 func (v *view) defaultFlag(l lock) string {
 	for _, name := range l.option.Names() {
@@ -279,61 +232,10 @@ func (v *view) defaultFlag(l lock) string {
 
 // givesOnlyDefault reports whether a flag gives the lease of the locks on the default, and leaves the others theirs.
 func (v *view) givesOnlyDefault() bool {
+	if v.selectedLocks == nil {
+		return false
+	}
 	first := v.selectedLocks[0]
 	flag, _, _ := strings.Cut(v.given[first.Spec.DefaultOption], " ")
 	return flag != "" && (first.hasDefaultOption() || Fold(flag) == Fold(v.defaultFlag(first)))
-}
-
-// otherLeaseTest returns a test for the leases that the result is not about. What it leaves is
-// a conflict if it differs, and an error if it is computed.
-func (v *view) otherLeaseTest(leases, named []candidate) func(candidate) bool {
-	first := v.selectedLocks[0]
-	// The user gives the default, so the question is about the locks that get it.
-	if v.givesOnlyDefault() {
-		return func(c candidate) bool { return !c.isValid() || v.setsLease(c) }
-	}
-	if first.hasDefaultOption() && slices.ContainsFunc(v.selectedLocks, v.usesDefault) {
-		differs := func(c candidate) bool {
-			return v.setsLease(c) && slices.ContainsFunc(v.defaultSettings, func(d candidate) bool { return v.setsLease(d) && clash(c, d) })
-		}
-		if slices.ContainsFunc(distinct(leases), differs) {
-			return v.setsLease
-		}
-	}
-	if v.isGiven(*first.option) {
-		return func(candidate) bool { return false }
-	}
-
-	// A lease that only its call identifies never conflicts with one that has the option's name.
-	hasNamedCall := slices.ContainsFunc(leases, func(c candidate) bool { return !c.byCall && c.isValid() })
-	hasValue := slices.ContainsFunc(leases, v.setsLease)
-	yields := func(c candidate) bool {
-		yieldsToCall := hasNamedCall && (c.isUnpinned() || c.option.PerJob != nil)
-		return c.byCall && (named != nil || yieldsToCall) || !c.isValid() && hasValue || v.differsFromDefault(c, named)
-	}
-	rest := slices.DeleteFunc(slices.Clone(leases), func(c candidate) bool { return yields(c) || !v.setsLease(c) })
-	if named != nil || first.option.PerJob != nil || len(rest) == 0 { // each job needs a check of its own
-		return yields
-	}
-
-	// The shortest lease is the first to expire under its holder.
-	shortest := slices.MinFunc(distinct(rest), func(a, b candidate) int { return cmp.Compare(a.length(), b.length()) })
-	return func(c candidate) bool { return yields(c) || c.isValid() && c.length() != shortest.length() }
-}
-
-// differsFromDefault reports whether a call has its own lease, and another file gives other locks a different one.
-func (v *view) differsFromDefault(lease candidate, named []candidate) bool {
-	if !v.setsLease(lease) || lease.option.PerJob != nil { // dropJobDefaults handles a job
-		return false
-	}
-	return slices.ContainsFunc(named, func(d candidate) bool {
-		differs := clash(lease, d) || !sameFlags(lease.meaning().implied, d.meaning().implied)
-		return d.in != lease.in && differs
-	})
-}
-
-// length returns the value of a valid duration, or 0 for a special value.
-func (c candidate) length() time.Duration {
-	length, _ := time.ParseDuration(c.duration())
-	return length
 }

@@ -198,7 +198,7 @@ func TestLockCalls(t *testing.T) {
 func TestEveryCallHasASample(t *testing.T) {
 	found := map[*specs.Call]bool{}
 	for _, s := range slices.Concat(leaseCalls, callsWithoutLease) {
-		f, err := parse(File{Name: s.args, Text: []byte(s.files[s.args])})
+		f, err := new(Settings).parse(File{Name: s.args, Text: []byte(s.files[s.args])})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -243,7 +243,7 @@ func TestCallsThatAreNoLock(t *testing.T) {
 
 		// A check reads either SET NX or the calls of a lock library.
 		one("redis", "a.py", "r.set(seen, 1, nx=True, ex=9)\nr.lock('a', 5)", "?a.py:2: | that of the product redis-py | \n--ttl 9s;"),
-		redisPy("r.set(seen, 1, nx=True, ex=9)\nr.lock('a', 5)", "?a.py:1: | `check redis --config 'a.py#L1'` | \n--ttl 5s;"),
+		redisPy("r.set(seen, 1, nx=True, ex=9)\nr.lock('a', 5)", "?a.py:1: | \n--ttl 5s; | --config 'a.py#not:set'"),
 		one("redis", "a.py", "r.lock('a', 5)", "a.py"+none+" | for the lock at a.py:1, check redis-py"),
 	} {
 		s.check(t)
@@ -258,7 +258,7 @@ func TestValuesThatAreNoLease(t *testing.T) {
 		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nfrom filelock import FileLock as F; F(path, LOCK_TIMEOUT)\nr.lock('a')", "a.py:5:"+never),
 		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nr.lock('a')", "a.py:4:"+never),
 		redisPy(pythonClient+"LOCK_TIMEOUT = 120\nr.lock('a').acquire(True, LOCK_TIMEOUT)", "a.py:4:"+never),
-		redisPy("r.lock('a', 9)\nconnect(db_lock_timeout=2)", "--ttl 9s | only ends like"),
+		redisPy("r.lock('a', 9)\nconnect(db_lock_timeout=2)", "--ttl 2s / --ttl 9s | --config 'a.py#not:connect'"),
 		redisPy("r.lock('a', 9)\napp_lock('b', timeout=9)", "--ttl 9s | !caveat"),
 		redisPy(fileLock+"def f(timeout):\n    r.lock('a', timeout=timeout)", "a.py:3: lock.timeout is computed"),
 		redisPy("import portalocker\nportalocker.lock(file, 2)\nr.lock('a', 9)", "--ttl 9s"),
@@ -318,11 +318,11 @@ var unreadUses = []scenario{
 	one("redlock-rb", "a.rb", "a.lock('a', 9000)\n@other.lock! 'b', 2000 do\nend", "?a.rb:2: | no plain call"),
 	one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(time.Hour))\nrun(rs.NewMutex)", "?a.go:3: | no plain call"),
 
-	nodeRedlock("redlock.acquire(keys, 9000)\nconst take = redlock.acquire.bind(redlock)", "?a.ts:2: | no plain call | 'a.ts#L1' | --duration"),
+	nodeRedlock("redlock.acquire(keys, 9000)\nconst take = redlock.acquire.bind(redlock)", "?a.ts:2: | no plain call | 'a.ts#not:take' | --duration"),
 	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nto_thread(r.set, b, t, nx=True, ex=2)", "?a.py:2: | no plain call of set"),
 	one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)\nr.expire(b, 2)", "--ttl 9s | second command, on line 3 | affects: expiry | which is not read | affects: safety"),
 	laravel("$m = new WithoutOverlapping('a', 5, 9);\n$m->expireAfter(2);", "?a.php:2: | gets another lease through expireAfter"),
-	redisPy("r.lock('a', 9)\nr.lock('b', 5)\nr.lock('c', **options)", "?a.py:1:"+hidden),
+	redisPy("r.lock('a', 9)\nr.lock('b', 5)\nr.lock('c', **options)", "?a.py:3:"+hidden),
 }
 
 func TestUsesThatAreNoPlainCall(t *testing.T) {
@@ -356,45 +356,45 @@ func TestSeveralLocks(t *testing.T) {
 		scenario
 		others string // the flags of the alternatives
 	}{
-		{redisPy(twoLeases, "?a.py:2: the lock in a has a lease of 9s | --ttl 5s;"), "--ttl 9s instead"},
-		{redisPy(twoLeases+"r.lock('c', 9)\nr.lock('d', 5)", "?a.py:2: | , like a.py:5;"), "--ttl 9s instead"},
-		{one("redis-py", "a.py#a", twoLeases, "--ttl 9s | not selected: a.py:4 (b)"), ""},
-		{one("redis-py", "a.py#L2", twoLeases, "--ttl 9s | not selected: a.py:4 (b)"), ""},
-		{redisPy(twoLeases+"def c():\n    r.lock('c', f())", "?a.py:2: | cannot compute | --config 'a.py#c' --lock_timeout"), "--ttl 9s instead; unknown"},
+		{redisPy(twoLeases, "--ttl 5s / --ttl 9s"), ""},
+		{redisPy(twoLeases+"r.lock('c', 9)\nr.lock('d', 5)", "--ttl 5s / --ttl 9s"), ""},
+		{one("redis-py", "a.py#a", twoLeases, "--ttl 9s | left out: the lock at a.py:4 (b)"), ""},
+		{one("redis-py", "a.py#L2", twoLeases, "--ttl 9s | left out: the lock at a.py:4 (b)"), ""},
+		{redisPy(twoLeases+"def c():\n    r.lock('c', f())", "?a.py:6: the lock in c has a lease that lockcheck cannot compute (key c) | \n--ttl 5s / --ttl 9s; | --config 'a.py#not:c'"), "unknown"},
 		{redisPy(pythonClient+"r.lock('a', 9)\nr.lock('b')", "?a.py:4: this lock never expires | --ttl 9s; | !another lock"), "unknown"},
 		{one("redis-py", "a.py#L4", pythonClient+"r.lock('a', 9)\nr.lock('b')", "a.py:4:"+never), ""},
-		{two("redis-py", ".py", "r.lock('a', 9)", "r.lock('b', 5)", "?a.py:1: | --ttl 5s;"), "--ttl 9s instead"},
-		{one("redis", "a.js", "r.set(a, t, 'EX', 9, 'NX')\nr.set(b, t, 'PX', 9000, 'NX')", "--ttl 9000ms | !caveat"), ""},
-		{one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(time.Hour))\nrs.NewMutex(b)", "?a.go:3: | gets the default | --ttl 1h;"), "default instead"},
+		{two("redis-py", ".py", "r.lock('a', 9)", "r.lock('b', 5)", "--ttl 5s / --ttl 9s"), ""},
+		{one("redis", "a.js", "r.set(a, t, 'EX', 9, 'NX')\nr.set(b, t, 'PX', 9000, 'NX')", "--ttl 9s | !caveat"), ""},
+		{one("redsync", "a.go", "rs := redsync.New(p)\nrs.NewMutex(a, redsync.WithExpiry(time.Hour))\nrs.NewMutex(b)", "default / --ttl 1h | gets the default"), ""},
 
-		{one("redisson", "A.java", mixed, "?A.java:7: the lock in b has no leaseTime | --renewal off --ttl 600s;"), "default instead"},
-		{one("redisson", "A.java", strings.Replace(mixed, "lock()", "lock(-1, SECONDS)", 1), "?A.java:7: | --renewal off --ttl 600s;"), "default instead"},
+		{one("redisson", "A.java", mixed, "default / --renewal off --ttl 600s"), ""},
+		{one("redisson", "A.java", strings.Replace(mixed, "lock()", "lock(-1, SECONDS)", 1), "default / --renewal off --ttl 600s"), ""},
 		{one("redisson", "A.java", strings.Replace(mixed, "l.lock()", "other.lock()", 1), "?A.java:7:"), "unknown"},
 		{one("redisson", "A.java#b", mixed, "A.java:7: | with --lockWatchdogTimeout"), ""},
-		{one("redisson", "A.java", mixed, "?A.java:4: | \n--ttl 9s;").and("a.yml", "lockWatchdogTimeout: 9000"), "--renewal off --ttl 600s instead"},
+		{one("redisson", "A.java", mixed, "--ttl 9s / --renewal off --ttl 600s").and("a.yml", "lockWatchdogTimeout: 9000"), ""},
 
 		{one("shedlock-redis", "A.java", jobs, "?A.java:2: the job b has no lockAtMostFor | --ttl 1h;"), "unknown"},
-		{one("shedlock-jdbc", "A.java", jobs+`@EnableSchedulerLock(defaultLockAtMostFor = "10m")`, "?A.java:2: | --lock-at-least-for 30m --lock-at-most-for 1h;"), "--lock-at-most-for 10m instead"},
+		{one("shedlock-jdbc", "A.java", jobs+`@EnableSchedulerLock(defaultLockAtMostFor = "10m")`, "--lock-at-most-for 10m / --lock-at-least-for 30m --lock-at-most-for 1h | --lock-at-least-for 30m --lock-at-most-for 1h;"), ""},
 
-		{one("symfony", "a.php", "<?php $f->createLock('a', 900);\n$f->createLock('b', null);", "?a.php:2: | gets the default | --ttl 15m;"), "default instead"},
+		{one("symfony", "a.php", "<?php $f->createLock('a', 900);\n$f->createLock('b', null);", "default / --ttl 15m | gets the default"), ""},
 		{redisPy("store.lock('a', 9)\nstore.lock('b', timeout=None)", "?a.py:2:"+mayNever), "unknown"},
 		{one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.setnx(b, t)", "?a.py:2:"+mayNever), "unknown"},
 		{one("redis", "a.py", pythonClient+"LOCK_EX = 9\nr.set(a, t, nx=True, ex=9)\nr.setnx(b, t)", "?a.py:5: this lock never expires"), "unknown"},
 		{one("redis", "a.py", pythonClient+"LOCK_EX = 9\nr.setnx(b, t)", "a.py:4:"+never), ""},
 
 		// A value that may reach a lock through an unknown function is checked too.
-		{redisPy("from app import app_lock\nr.lock('a', 9)\napp_lock('b', timeout=2)", "?a.py:3: app_lock.timeout 2 may be the lease | --ttl 9s;"), "--ttl 2s"},
-		{redisPy("LOCK_TIMEOUT = 2\nr.lock('a', 9)\nguard('b', LOCK_TIMEOUT)", "?a.py:1: | may be the lease | --ttl 9s;"), "--ttl 2s"},
-		{redisPy("import filelock\nLOCK_TIMEOUT = 2\nr.lock('a', 9)\nfilelock.FileLock(p, timeout=LOCK_TIMEOUT)\nguard(LOCK_TIMEOUT)", "?a.py:2: | may be the lease"), "--ttl 2s"},
-		{redisPy("r.lock('a', 9)\nredis_lock('b', timeout=f())", "a.py:2: redis_lock.timeout is computed"), ""},
-		{nodeRedlock("redlock.acquire(keys, 9000)\nwithLock(key, {duration: 2000})", "?a.ts:1: | has a lease of 9000ms | --ttl 2s;"), "--ttl 9000ms instead"},
-		{nodeRedlock("export const LOCK_DURATION = 2000\nredlock.acquire(keys, 9000)", "?a.ts:1: | may be the lease | --ttl 9000ms;"), "--ttl 2s"},
+		{redisPy("from app import app_lock\nr.lock('a', 9)\napp_lock('b', timeout=2)", "--ttl 2s / --ttl 9s"), ""},
+		{redisPy("LOCK_TIMEOUT = 2\nr.lock('a', 9)\nguard('b', LOCK_TIMEOUT)", "--ttl 2s / --ttl 9s"), ""},
+		{redisPy("import filelock\nLOCK_TIMEOUT = 2\nr.lock('a', 9)\nfilelock.FileLock(p, timeout=LOCK_TIMEOUT)\nguard(LOCK_TIMEOUT)", "--ttl 2s / --ttl 9s"), ""},
+		{redisPy("r.lock('a', 9)\nredis_lock('b', timeout=f())", "?a.py:2: redis_lock.timeout is computed, not a plain literal | \n--ttl 9s; | --config 'a.py#not:redis_lock.timeout'"), "unknown"},
+		{nodeRedlock("redlock.acquire(keys, 9000)\nwithLock(key, {duration: 2000})", "--ttl 2s / --ttl 9000ms"), ""},
+		{nodeRedlock("export const LOCK_DURATION = 2000\nredlock.acquire(keys, 9000)", "--ttl 2s / --ttl 9000ms"), ""},
 
 		// A call that only the catalogue identifies never conflicts with a value that has the option's name.
-		{spring("new RedisLockRegistry(f, a, 60000).obtain(b)\n  .lock(Duration.ofSeconds(3));", "?A.java:3: | has a lease of 3s | --ttl 1m;"), "--ttl 3s instead"},
-		{one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "?a.go:1: | --ttl 9s;").and("a.yml", "lock: {ttl: 9s}"), "--ttl 1s instead"},
+		{spring("new RedisLockRegistry(f, a, 60000).obtain(b)\n  .lock(Duration.ofSeconds(3));", "--ttl 3s / --ttl 1m"), ""},
+		{one("redislock", "a.go", "l.Obtain(ctx, key, time.Second, nil)", "--ttl 1s / --ttl 9s").and("a.yml", "lock: {ttl: 9s}"), ""},
 		{one("redislock", "a.go", "l.Obtain(ctx, key, config.TTL, nil)", "?a.go:1: | cannot compute | --ttl 9s;").and("a.yml", "lock: {ttl: 9s}"), "unknown"},
-		{one("shedlock-redis", "A.java", "@EnableSchedulerLock(defaultLockAtMostFor = \"10m\") // shedlock\nnew LockConfiguration(now, a, Duration.ofMinutes(1), least);", "?A.java:2: | --ttl 10m;"), "--ttl 1m instead"},
+		{one("shedlock-redis", "A.java", "@EnableSchedulerLock(defaultLockAtMostFor = \"10m\") // shedlock\nnew LockConfiguration(now, a, Duration.ofMinutes(1), least);", "--ttl 1m"), ""},
 	} {
 		c.check(t)
 		settings, _ := c.read(strings.Fields(c.args))
@@ -461,8 +461,8 @@ func TestUnreadGoFlags(t *testing.T) {
 func TestValuesBesideLockCalls(t *testing.T) {
 	const unused, fileLock = "LOCK_TIMEOUT = 2\n", "import filelock\nfilelock.FileLock(p, timeout=2)\n"
 	checkAll(t,
-		redisPy(unused+"r.lock('a', 9)", "?a.py:1: | may be the lease | alternatives: --ttl 2s."),
-		redisPy(unused+"r.lock('a', 9)", "?a.py:1: | alternatives: --ttl 2s.").pinned("read LOCK_TIMEOUT", "read r.lock.timeout"),
+		redisPy(unused+"r.lock('a', 9)", "--ttl 2s / --ttl 9s"),
+		redisPy(unused+"r.lock('a', 9)", "--ttl 2s / --ttl 9s").pinned("read LOCK_TIMEOUT", "read r.lock.timeout"),
 		redisPy(unused+"r.lock('a', **options)", "?a.py:2:"+hidden+" | \n--ttl 2s;"),
 		redisPy(pythonClient+unused+"l = r.lock('a')\nl.timeout = f()", "?a.py:4: | line 5 may set one | \n--ttl 2s;"),
 		redisPy(pythonClient+unused+"r.lock('a')", "a.py:4:"+never).pinned("read LOCK_TIMEOUT"),
@@ -473,22 +473,22 @@ func TestValuesBesideLockCalls(t *testing.T) {
 		redisPy(unused+"r.lock('a', 9)\nprint(LOCK_TIMEOUT)", "--ttl 9s | alternatives: none."),
 		redisPy(unused+"r.lock('a', 9)\nr.lock(LOCK_TIMEOUT, 9)", "--ttl 9s | alternatives: none."),
 		one("redis-py", "a.py#L1", "r.lock('a', 9)\napp_lock('b', timeout=2)", "--ttl 9s | alternatives: none."),
-		redisPy("r.lock('a', 9)", "?a.py:1: | \n--ttl 2s; | alternatives: --ttl 9s instead.").and("b.yml", "lock_timeout: 2"),
+		redisPy("r.lock('a', 9)", "--ttl 2s / --ttl 9s").and("b.yml", "lock_timeout: 2"),
 		redisPy("lock = r.lock('a', 9)\nlock.extend(5)", "--ttl 9s | a.py:2 renews the lock"),
 		redisPy("lock = r.lock('a', 9)\nitems.extend(b)", "--ttl 9s | !renews"),
 		redisPy("lock = r.lock('a', 9)\nlock.extend(5)", "--renewal checked --ttl 9s | !renews").with("--renewal=checked"),
-		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "?a.py:2: | cannot compute | 'a.py#L1'"),
+		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "?a.py:2: | \n--ttl 9s; | cannot compute | --config 'a.py#not:L2'"),
 		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, ex=f())", "?a.py:2: | cannot compute | \n--ttl 9s;").and("b.yml", "EX: 9"),
-		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, **o)", "a.py:1: | would replace both").with("--ttl=5s"),
-		one("node-redlock", "a.ts#L1", "const LOCK_DURATION = 9000\nredlock.acquire(a, 5000)\nredlock.acquire(b, LOCK_DURATION)", "--ttl 9000ms | not selected: a.ts:2"),
-		one("redis-py", "a.py#L3", "r.lock('a', 5)\nr.lock('b',\n  timeout=9)", "--ttl 9s | not selected: a.py:1"),
-		one("redis-py", "a.py#L1", "app_lock('b', timeout=2)\nr.lock('a', **options)", "--ttl 2s | not selected: a.py:2"),
+		one("redis", "a.py", "r.set(a, t, nx=True, ex=9)\nr.set(b, t, nx=True, **o)", "--ttl 5s / --ttl 9s").with("--ttl=5s"),
+		one("node-redlock", "a.ts#L1", "const LOCK_DURATION = 9000\nredlock.acquire(a, 5000)\nredlock.acquire(b, LOCK_DURATION)", "--ttl 9000ms | left out: the lock at a.ts:2"),
+		one("redis-py", "a.py#L3", "r.lock('a', 5)\nr.lock('b',\n  timeout=9)", "--ttl 9s | left out: the lock at a.py:1"),
+		one("redis-py", "a.py#L1", "app_lock('b', timeout=2)\nr.lock('a', **options)", "--ttl 2s | left out: the lock at a.py:2"),
 		one("redis", "a.py#L1", "r.set(a, t, nx=True, ex=9)\napp_lock('b', ex=2)", "--ttl 9s | alternatives: none."),
 		redisPy("r.lock('a', 9)\nLOCK_TIMEOUT = 'soon'\nprint(LOCK_TIMEOUT)", "--ttl 9s | !caveat"),
 		redisPy("lock = r.lock('a', 9)\nf(lock.extend, lock, extend(1))", "--ttl 9s | !renews"),
 		nodeRedlock("const lock = await redlock.acquire(keys, 9000)\nlock.extend(9000)", "--extend checked --ttl 9000ms | !renews").with("--extend=checked"),
 		redisson("RLock l;\nl.lock();", " | so the default applies").and("a.yml", "lockWatchdogTimeout: 9000").and("b.yml", "lockWatchdogTimeout: null"),
-		one("redis", "a.py", "r.set('job', t, nx=True, px=100)\nr.set('b', t, nx=True, ex=9)", "?a.py:1: | (key job) | alternatives: --ttl 100ms.").and("b.yml", "EX: 9").pinned("read EX"),
+		one("redis", "a.py", "r.set('job', t, nx=True, px=100)\nr.set('b', t, nx=True, ex=9)", "--ttl 100ms / --ttl 9s").and("b.yml", "EX: 9").pinned("read EX"),
 		redisPy("x = 1", "a.py, A.java: no option found | !check redisson").and("A.java", "import org.redisson.*;\nall.forEach(RLock::lock);"),
 		nodeRedlock("export const LOCK_DURATION = 9000\nredlock.acquire(keys, limit())", "?a.ts:2: | cannot compute | \n--ttl 9s;"),
 	)
@@ -496,9 +496,9 @@ func TestValuesBesideLockCalls(t *testing.T) {
 
 func TestDoubtAboutLockSaysWhatToDo(t *testing.T) {
 	checkAll(t,
-		django("cache.lock('a', timeout=9)\ncache.lock('b', 9)", "?a.py:3: | alone with --config 'a.py#L2', or pass timeout="),
-		redisPy(pythonClient+"r.lock('a', 9)\nr.lock('b')", "?a.py:4: | , or give it a lease"),
-		one("symfony", "a.php", "<?php $f->createLock('a', 9);\n$f->createLock('b', null);", "?a.php:2: | check it alone with --config 'a.php#L2'"),
+		django("cache.lock('a', timeout=9)\ncache.lock('b', 9)", "?a.py:3: | \n--ttl 9s; | --config 'a.py#not:L3'"),
+		redisPy(pythonClient+"r.lock('a', 9)\nr.lock('b')", "?a.py:4: | \n--ttl 9s;"),
+		one("symfony", "a.php", "<?php $f->createLock('a', 9);\n$f->createLock('b', null);", "default / --ttl 9s"),
 	)
 }
 
@@ -512,7 +512,7 @@ func TestLeaseThatTheLibraryIgnores(t *testing.T) {
 		honoured = "--renewal off --ttl 10m | !caveat"
 	)
 	checkAll(t,
-		redisson(ignoring, warns+" | \n; | does not set lockWatchdogTimeout"+none),
+		redisson(ignoring, warns+" | \n; | nothing sets lockWatchdogTimeout"+none),
 		redisson(ignoring, warns+" | \n--ttl 9s;"+none).and("b.yml", "lockWatchdogTimeout: 9000"),
 		redisson(ignoring, warns+" | \n--ttl 9s;"+none).with("--ttl=9s"),
 		redisson(ignoring+"l.lockAndGetToken(5, SECONDS);\nl.lock();", warns+" | The same goes for A.java:4. | \n;"+none),
@@ -522,13 +522,13 @@ func TestLeaseThatTheLibraryIgnores(t *testing.T) {
 		redisson(ignoring, warns+" | \n;").pinned("read l.lockAndGetToken.leaseTime"),
 
 		// Beside another lease, its failure is the result, and no refusal.
-		redisson(ignoring+"l.lock(5, MINUTES);", warns+" | \n--renewal off --ttl 5m; | alternatives: default instead."),
+		redisson(ignoring+"l.lock(5, MINUTES);", warns+" | \ndefault / --renewal off --ttl 5m;"),
 		one("redisson", "A.java#L3", "import org.redisson.api.*;\n"+ignoring+"l.lock(5, MINUTES);", warns+" | \n;"+none),
 		one("redisson", "A.java#L4", "import org.redisson.api.*;\n"+ignoring+"l.lock(5, MINUTES);", "--renewal off --ttl 5m | !ignores"),
 
 		// The argument's own flag is ignored too, so a SAFE must also hold for the default.
-		redisson(ignoring, warns+" | alternatives: default instead.").with("--leaseTime=10m"),
-		redisson(ignoring, warns+" | alternatives: --ttl 9s instead.").with("--leaseTime=10m").and("b.yml", "lockWatchdogTimeout: 9000"),
+		redisson(ignoring, warns+" | \n;").with("--leaseTime=10m"),
+		redisson(ignoring, warns+" | \n--ttl 9s / ").with("--leaseTime=10m").and("b.yml", "lockWatchdogTimeout: 9000"),
 
 		// The other forms use their lease, and so do the reactive clients.
 		redisson(fencedLock+"l.lockAndGetTokenAsync(10, MINUTES);", honoured),

@@ -45,13 +45,6 @@ func loopValue(o specs.Option, value string) (string, error) {
 	return format(d), nil
 }
 
-func (s *Settings) recordLoopOption(origin string, o specs.Option, value string) {
-	if text, _ := loopValue(o, value); text != "" { // meaning has validated it
-		s.LoopOptions[o.Name] = text
-		s.addEcho(origin + " counts only for the outage and the failover; " + o.Note)
-	}
-}
-
 // readLenient adds the options that [specs.Option.Lenient] marks, and reports whether the files
 // have one that is a setting of the lock.
 func (r *reader) readLenient(v *view) (found bool) {
@@ -166,5 +159,6 @@ func (r *reader) addLenient(o specs.Option, settings []candidate) {
 		source.Value = ""
 		source.Column = 0
 	}
-	r.addSource(source)
+	r.Sources = withSource(r.Sources, source)
+	r.readFiles[c.in] = true
 }

@@ -22,7 +22,7 @@ const (
 )
 
 func newKey(name *configfile.Key) key {
-	k := key{path: name.WrittenPath(maxContextKeys)}
+	k := key{path: name.Path(maxContextKeys)}
 	for _, part := range k.path[max(0, len(k.path)-maxNameKeys):] {
 		for i, word := range splitWords(part) {
 			k.words, k.first = append(k.words, word), append(k.first, i == 0)
@@ -58,6 +58,7 @@ func (k key) keyStart(i int) int {
 type match struct {
 	option  *specs.Option // nil if there is none
 	name    string
+	letters int    // the length of the name and its unit, without separators
 	unit    string // that follows the name, as in leaseDurationSeconds
 	prefix  string // the words before the name
 	keys    int    // the number of keys that the name spans
@@ -156,6 +157,7 @@ func (m matcher) matchBefore(k key, end int, in *file) match {
 				found.keys++
 			}
 		}
+		found.letters = len(strings.Join(k.words[start:], ""))
 		found.extra, found.job = strings.Join(k.words[k.keyStart(before):before], " "), roleOf(o, k)
 		found.prefix = strings.Join(k.words[:before], " ")
 		found.certain = !found.other && (!o.Generic || k.belongsToLock(o, before, start, end, in))

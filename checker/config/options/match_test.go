@@ -86,7 +86,7 @@ func TestLookalikes(t *testing.T) {
 		lease("leaseDuratoin: 9s\nrenewDeadlin: 9s", "a.yml:2: leaseDuratoin"),
 		one("symfony", "a.yml", "lock: {ttl: {a: 1}}", "a.yml: no option found"),
 		one(k8s, "a.yml", "retryPeriod: 1s\n"+service("environment: [LEASE_DURATION_OVERRIDE]"), "a.yml:4: | resembles"),
-		one(k8s, "a.yml", service("environment: [RETRY_PERIOD=1s]\n  db: {environment: [LEASE_DURATION_OVERRIDE]}"), leaseUnset),
+		one(k8s, "a.yml", service("environment: [RETRY_PERIOD=1s]\n  db: {environment: [LEASE_DURATION_OVERRIDE]}"), "a.yml:4: LEASE_DURATION_OVERRIDE resembles | --config 'a.yml#not:services.db'"),
 		one(k8s, "a.yml", service("environment: [RETRY_PERIOD=1s]\nx: {a: {LEASE_DURATION_OVERRIDE: '${LEASE_DURATION_OVERRIDE}'}}"), "a.yml:4: | resembles"),
 		one(k8s, "a.yml", service("environment: [LEASE_DURATION_OVERRIDE]"), "a.yml:3: | resembles"),
 	)
@@ -113,6 +113,6 @@ func TestLimitOfValues(t *testing.T) {
 		one("redisson", "a.yml", "lockWatchdogTimeout: 9000\nspring.profiles.include:\n"+lines("- p%d", 102), "a.yml: more than 100 profiles are active"),
 		one("redisson", "a.yml#x", lines("---\nspring.profiles: p%d", 12), "a.yml#x: no key | p12 and 1 more"),
 		one("k8s-lease", "a.yml#x", lines("c%d: {leaseDuration: 9s}", 13), "a.yml#x: no key | c12 | !c13"),
-		one("k8s-lease", "a.yml", lines("c%d: {leaseDuration: %[1]ds}", 13), "a.yml:2: | 'a.yml#c12' | !c13"),
+		one("k8s-lease", "a.yml", lines("c%d: {leaseDuration: %[1]ds}", 13), "--lease-duration 1s / --lease-duration 2s / --lease-duration 3s / --lease-duration 4s / --lease-duration 5s / --lease-duration 6s / --lease-duration 7s / --lease-duration 8s / --lease-duration 9s / --lease-duration 10s / --lease-duration 11s / --lease-duration 12s / --lease-duration 13s"),
 	)
 }

@@ -1,8 +1,9 @@
 // Package options translates a product's own option names and units, from a request or
 // from a deployed file, into the flags of its model.
 //
-// A doubt is a way in which the program may differ from the settings that were read. A pin is a line of a
-// suite that records a setting's place, and whether the user wants it read or ignored.
+// A part is one container, service, mapping, job or call of the files, and a reading is one set of values
+// with which it may run. A doubt is a further way in which the program may differ from what was read.
+// A pin is a line of a suite that records a setting's place, and whether the user wants it read or ignored.
 package options
 
 import (
@@ -13,6 +14,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"lockcheck/checker/config/configfile"
@@ -81,14 +83,6 @@ func hasName(names []string, name string) bool {
 	return slices.ContainsFunc(names, func(known string) bool { return Fold(known) == Fold(name) })
 }
 
-// appendNew appends an item that the list does not have yet.
-func appendNew[T comparable](list []T, item T) []T {
-	if slices.Contains(list, item) {
-		return list
-	}
-	return append(list, item)
-}
-
 // Find returns the option with that name. A model's duration is an option without a unit.
 func (v Vocabulary) Find(name string) (specs.Option, bool) {
 	if slices.Contains(v.Params, name) { // --lock-delay is not Consul's LockDelay
@@ -129,14 +123,20 @@ type Settings struct {
 	Caveats []specs.Caveat
 	// LoopOptions holds the given options that [specs.Option.Loop] marks, and those whose value is Untested.
 	LoopOptions map[string]string
+	// Readings holds each way to read the files. The flags are those of the first.
+	Readings []*Reading
 	// Doubts holds what ReadFiles could not rule out.
 	Doubts []Doubt
 
-	doubtPins []report.Occurrence // of all doubts, also those that a pin has settled
-	flags     map[string]assignment
-	implied   map[string]string
-	params    map[string]string // of the request
-	given     map[string]string // the origin of each option in params
+	doubtPins     []report.Occurrence // of all doubts, also those that a pin has settled
+	first         *view               // of the files
+	mutex         sync.Mutex          // for the use of that view once ReadFiles has returned
+	fromFiles     effect              // of the first reading
+	commonSources []report.Source     // of all readings
+	flags         map[string]assignment
+	implied       map[string]string
+	params        map[string]string // of the request
+	given         map[string]string // the origin of each option in params
 }
 
 type assignment struct {
@@ -191,11 +191,18 @@ func (v Vocabulary) overriding(name string, params map[string]string) string {
 }
 
 // Flags returns the parameters and durations by the model's names.
-func (s *Settings) Flags() map[string]string {
+func (s *Settings) Flags() map[string]string { return s.flagsWithEffect(s.fromFiles) }
+
+func (s *Settings) flagsWithEffect(e effect) map[string]string {
 	all := maps.Clone(s.implied)
+	maps.DeleteFunc(all, func(flag, _ string) bool { return slices.Contains(e.without, flag) })
+	maps.Copy(all, e.implied)
 	for flag, a := range s.flags {
-		all[flag] = a.value
+		if !slices.Contains(e.without, flag) {
+			all[flag] = a.value
+		}
 	}
+	maps.Copy(all, e.flags)
 	return all
 }
 
@@ -217,19 +224,29 @@ func (s *Settings) notGiven(implied map[string]string) map[string]string {
 	return implied
 }
 
+// record applies what a value implies beside its flags, and describes it.
 func (s *Settings) record(origin string, o specs.Option, value string, flags, implied map[string]string) {
+	if text, _ := loopValue(o, value); o.Loop && text != "" { // meaning has validated it
+		s.LoopOptions[o.Name] = text
+	}
+	maps.Copy(s.implied, s.notGiven(implied))
+	s.describeValue(origin, o, value, flags, implied)
+}
+
+// describeValue adds the echo and the caveats of a value.
+func (s *Settings) describeValue(origin string, o specs.Option, value string, flags, implied map[string]string) {
 	if text := o.Untested[strings.ToLower(value)]; text != "" {
 		s.addCaveat("untested", text)
 		s.LoopOptions[o.Name] = strings.ToLower(value)
 	} else if o.Loop {
-		s.recordLoopOption(origin, o, value)
+		if text, _ := loopValue(o, value); text != "" {
+			s.addEcho(origin + " counts only for the outage and the failover; " + o.Note)
+		}
 		return
 	} else if o.Flag == "" && o.Values == nil {
 		s.addCaveat("ignored", fmt.Sprintf("%s has no effect on the result: %s.", o.Name, o.Note))
 	}
-	implied = s.notGiven(implied)
-	maps.Copy(s.implied, implied)
-	line := origin + " is " + cmp.Or(strings.TrimSpace(phrase.Flags(flags)+" "+phrase.Flags(implied)), "not used")
+	line := origin + " is " + cmp.Or(strings.TrimSpace(phrase.Flags(flags)+" "+phrase.Flags(s.notGiven(implied))), "not used")
 	if o.Note != "" {
 		line += "; " + o.Note
 	}

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 )
 
 // beside adds a file that is not given.
@@ -55,7 +54,7 @@ func TestLaterSpread(t *testing.T) {
 		js("", "{lockDuration: 9000, ...(a ? more : b ? {} : b && {})}", "?a.ts:2:"+replaced),
 		js("", "{lockDuration: 9000, ...(more & {})}", "?a.ts:2:"+replaced),
 		js("", "{lockDuration: 9000, ...more, ...{concurrency: 2}}", "?a.ts:2:"+replaced),
-		js("const t = {lockDuration: 5}", "{lockDuration: 9000, ...t}", "a.ts:2: | conflicts"),
+		js("const t = {lockDuration: 5}", "{lockDuration: 9000, ...t}", "?a.ts:2: the spread on line 2 may replace lockDuration 9000 | \n--ttl 5ms / --ttl 9s;"),
 		js("", "{lockDuration: 9000, stalledInterval: 5, ...tuning}", "--ttl 5s | --stalledInterval unknown"+noDoubt).with("--ttl=5s"),
 
 		js("", "{lockDuration: 9000, ...{...{...{...{...{...{}}}}}}}", "?a.ts:2:"+replaced), // too deep to follow
@@ -80,76 +79,62 @@ func TestLaterSpread(t *testing.T) {
 
 func TestStarImport(t *testing.T) {
 	const star, use = "from local import *\n", "r.lock('a', timeout=LIMIT)"
-	const notFound = " | import * loads a file that was not found"
+	const both, unknown = "--ttl 2s / --ttl 1m", "a.py: | gets a value from local.py:1 that lockcheck cannot compute"
 	py := func(text, local, want string) scenario { return redisPy(text, want).beside("local.py", local) }
-	sets := func(value string) string {
-		return "?local.py:1: | is loaded by a.py; give what you deploy with --lock_timeout | alternatives: " + value + "."
-	}
 	checkOnDisk(t,
-		py("LIMIT = 60\n"+star+use, "LIMIT = 2", sets("--ttl 2s")),
-		py("LIMIT = 60\n"+star+use, "LIMIT = 2", sets("--ttl 2s")).with("local.py"),
-		py("LOCK_TIMEOUT = 60\ntry:\n    from .local import *\nexcept ImportError:\n    pass", "LOCK_TIMEOUT = 2", sets("--ttl 2s")),
-		py("LIMIT = 6\n"+star+"r.lock('a', timeout=LIMIT * 10)", "LIMIT = 0.5", sets("--ttl 5s")),
-		py("LOCK = {'timeout': 60}\n"+star, "LOCK = {'timeout': 2}", sets("--ttl 2s")),
-		py("LOCK = {'timeout': 60}\n"+star, "LOCK = {}", sets("unknown")),
-		py("LIMIT = 60\n"+star+use, "LIMIT = None", sets("unknown")),
-		py("LIMIT = 6\n"+star+"r.lock('a', timeout=LIMIT + 10)", "LIMIT = 3", sets("unknown")),
-		py("A = 6\nB = 2\n"+star+"r.lock('a', timeout=A * B)", "A = 3\nB = 1", "?local.py:1: | unknown."),
-		py("LIMIT = 60\n"+star+use+"\nr.lock('b', timeout=30)", "LIMIT = 2", "?local.py:1: | alternatives: --ttl 2s;"),
-		py("LIMIT = 60\n"+star+use, "from deep.down import *", "?deep/down/__init__.py:1: | --ttl 2s.").beside("deep/down/__init__.py", "LIMIT = 2"),
-		one("redis-py", "p/s/a.py", "LIMIT = 60\nfrom p.s.local import *\nfrom ..up import *\n"+use, "?p/s/local.py:1: | p/up.py:1: | --ttl 2s; --ttl 3s.").
+		py("LIMIT = 60\n"+star+use, "LIMIT = 2", both+" | checks the lock at a.py:3"),
+		py("LIMIT = 60\n"+star+use, "LIMIT = 2", both).with("local.py"),
+		py("LOCK_TIMEOUT = 60\ntry:\n    from .local import *\nexcept ImportError:\n    pass", "LOCK_TIMEOUT = 2", both),
+		py("LOCK = {'timeout': 60}\n"+star, "LOCK = {'timeout': 2}", both),
+		py("LOCK = {'timeout': 60}\n"+star, "LOCK = {}", unknown),
+		py("LIMIT = 60\n"+star+use, "LIMIT = None", unknown),
+		py("LIMIT = 6\n"+star+"r.lock('a', timeout=LIMIT * 10)", "LIMIT = 0.5", unknown),
+		py("A = 6\nB = 2\n"+star+"r.lock('a', timeout=A * B)", "A = 3\nB = 1", unknown),
+		py("LIMIT = 60\n"+star+use+"\nr.lock('b', timeout=30)", "LIMIT = 2", "--ttl 2s / --ttl 30s / --ttl 1m"),
+		py("LIMIT = 60\n"+star+use, "from deep.down import *", both).beside("deep/down/__init__.py", "LIMIT = 2"),
+		one("redis-py", "p/s/a.py", "LIMIT = 60\nfrom p.s.local import *\nfrom ..up import *\n"+use, "--ttl 2s / --ttl 3s / --ttl 1m").
 			beside("p/s/local.py", "LIMIT = 2").beside("p/up.py", "LIMIT = 3"),
-		one("k8s-lease", "a.py", star+"LEASE_DURATION = '60s'", "?local.py:2: | --lease-duration 60s --renew-deadline 5s.").
-			beside("local.py", "LEASE_DURATION = '6s'\nRENEW_DEADLINE = '5s'\ndef f():\n    g(retry_period='1s')"),
-		py("LOCK_TIMEOUT = 60\ntry:\n    from .local import LOCK_TIMEOUT\nexcept ImportError:\n    pass", "LOCK_TIMEOUT = 2", sets("--ttl 2s")),
-		py("LIMIT = 60\nfrom local import DEBUG, LIMIT\n"+use, "LIMIT = 2", sets("--ttl 2s")),
+		py("LOCK_TIMEOUT = 60\ntry:\n    from .local import LOCK_TIMEOUT\nexcept ImportError:\n    pass", "LOCK_TIMEOUT = 2", both),
+		py("LIMIT = 60\nfrom local import DEBUG, LIMIT\n"+use, "LIMIT = 2", both),
+		py(star+"if DEBUG:\n    LOCK_TIMEOUT = 60", "LOCK_TIMEOUT = 2", both),
 
+		py("LIMIT = 60\n"+star+use, "LIMIT = 2", "--ttl 1m"+noDoubt).with("local.py#not:LIMIT"),
+		py("LIMIT = 60\n"+star+use, "LIMIT = 2", "--ttl 1m"+noDoubt).with("local.py#not:"),
 		py("LIMIT = 60\nDEBUG = 0\nfrom local import DEBUG\n"+use, "LIMIT = 2", "--ttl 1m"+noDoubt),
-		py("LIMIT = 60\nDEBUG = 0\nfrom local import DEBUG\n"+use, "from deep import *", "--ttl 1m"+noDoubt).beside("deep.py", "LIMIT = 2"),
 		py(star+"LIMIT = 60\n"+use, "LIMIT = 2", "--ttl 1m"+noDoubt),
-		py("LIMIT = 60\n"+star+use, "LIMIT = 60\nLOCK_TIMEOUT = 2\ndef f():\n    LIMIT = 2", "--ttl 1m"+noDoubt),
+		py(star+"LOCK_TIMEOUT = 60", "LOCK_TIMEOUT = 2", "--ttl 1m"+noDoubt),
+		py("LIMIT = 60\n"+star+use, "LIMIT = 60\ndef f():\n    LIMIT = 2\n    r.lock('b', timeout=2)", "--ttl 1m"+noDoubt),
 		py("LIMIT = 60\n"+star+use, "LIMIT = 2", "--ttl 5s"+noDoubt).with("--ttl=5s"),
 		py("LIMIT = 60\nfrom local import LIMITS\n"+use, "LIMIT = 2", "--ttl 1m"+noDoubt),
-		redisPy("LIMIT = 60\n"+star+use, "--ttl 1m"+notFound+noDoubt),
-		redisPy(star+"LIMIT = 60\n"+use, "--ttl 1m | !not found"),
-		redisPy("r.lock('a', timeout=60)\nfrom local import a as", "--ttl 1m | !not found"),
-		redisPy(star+"r.lock('a', timeout=60)", "--ttl 1m | !not found"),
+		redisPy("LIMIT = 60\n"+star+use, "--ttl 1m | import * names a file that was not read"+noDoubt),
+		redisPy(star+"LIMIT = 60\n"+use, "--ttl 1m | !not read"),
+		redisPy("r.lock('a', timeout=60)\nfrom local import a as", "--ttl 1m | !not read"),
+		redisPy(star+"r.lock('a', timeout=60)", "--ttl 1m | !not read"),
 	)
-}
-
-func TestScaledConstant(t *testing.T) {
-	for _, c := range [][4]string{
-		{"60000", "60", "2", "2000"}, {"2m", "1m", "30s", "1m"}, {"60s", "60", "0.5", "0.5s"}, {"true", "true", "false", "false"},
-		{"10", "3", "1", ""}, {"10", "0", "1", ""}, {"10", "5", "1s", ""}, {"10", "5d", "1d", ""}, {"PT1M", "5", "1", ""}, {"10", "5", "", ""},
-	} {
-		if got := scaled(c[0], c[1], c[2]); got != c[3] {
-			t.Errorf("scaled(%q) = %q", c, got)
-		}
-	}
 }
 
 func TestSourcedFile(t *testing.T) {
 	const run, plain = "\nrun --lease-duration=$T", "--lease-duration 60s" + noDoubt
-	const loaded = "?d/env.sh:1: | is loaded by d/a.sh; give what you deploy | alternatives: --lease-duration 20s."
+	const both = "--lease-duration 20s / --lease-duration 60s"
 	sh := func(text, env, want string) scenario {
 		return one("k8s-lease", "d/a.sh", text, want).beside("d/env.sh", env)
 	}
 	checkOnDisk(t,
-		sh("T=60s\nsource env.sh"+run, "T=20s", loaded),
-		sh("T=60s\n[ -f x ] && . ./env.sh"+run, "export T=20s", loaded),
-		sh("T=60s\nif true; then source \"$(dirname \"$0\")/env.sh\"; fi"+run, "T=20s", loaded),
-		sh("export LEASE_DURATION=60s\n. ${HERE}/env.sh", "LEASE_DURATION=20s", loaded),
-		sh("source d/env.sh\nrun --lease-duration=${T:-60s}", "T=20s", loaded),
-		sh("source env.sh\nrun --lease-duration=${T:-60s}", "T=${T:-20s}", loaded),
-		sh("RENEW_DEADLINE=5s\nsource env.sh\nrun --lease-duration=${T:-60s}", "T=${T:-20s}", "?d/env.sh:1: | --lease-duration 20s --renew-deadline 5s."),
-		sh("T=60s\nsource env.sh"+run, "T=${T:-20s}", plain),
-		sh("T=60s\nsource env.sh"+run, "T=$(compute)", "?d/env.sh:1: | alternatives: unknown."),
+		sh("source env.sh"+run, "T=60s", plain),
+		sh("T=60s\nsource env.sh"+run, "T=20s", both),
+		sh("source env.sh\nT=60s"+run, "T=20s", both),
+		sh("T=60s\n[ -f x ] && . ./env.sh"+run, "export T=20s", both),
+		sh("T=60s\nif true; then source \"$(dirname \"$0\")/env.sh\"; fi"+run, "T=20s", both),
+		sh("export LEASE_DURATION=60s\n. ${HERE}/env.sh", "LEASE_DURATION=20s", both),
+		sh("source d/env.sh\nrun --lease-duration=${T:-60s}", "T=20s", both),
+		sh("source env.sh\nrun --lease-duration=${T:-60s}", "T=${T:-20s}", both),
+		sh("T=${T:-20s}\nrun --lease-duration=${T:-60s}", "", both),
+		sh("T=60s\nsource env.sh"+run, "T=$(compute)", "d/a.sh:3: lease-duration is an unresolved placeholder"),
 
-		sh("source env.sh\nT=60s"+run, "T=20s", plain),
-		sh("export LEASE_DURATION=60s\nsource env.sh", "LEASE_DURATION=${LEASE_DURATION:-20s}", plain),
-		sh("T=60s\nsource other.sh"+run, "", plain+" | source loads a file that was not found"),
-		sh("source other.sh\nrun --lease-duration=60s", "", plain+" | !not found"),
-		sh("T=60s\n# source other.sh\necho open source other.sh. Done"+run, "", plain+" | !not found"),
+		sh("T=60s\nsource env.sh"+run, "T=20s", plain).with("d/env.sh#not:"),
+		sh("T=60s\nsource other.sh"+run, "", plain+" | source names a file that was not read"),
+		sh("source other.sh\nrun --lease-duration=60s", "", plain+" | !not read"),
+		sh("T=60s\n# source other.sh\necho open source other.sh. Done"+run, "", plain+" | !not read"),
 	)
 }
 
@@ -164,19 +149,19 @@ func TestSpringOrder(t *testing.T) {
 	}
 	checkAll(t,
 		files("application-prod.yml application.yml", "--ttl 2s | application.yml:1: lockWatchdogTimeout 1000 is overridden"),
-		files("application-prod.yml application-eu.yml application.yml", "--ttl 3s"),
-		files("application-eu.yml application.yml application-prod.yml", "--ttl 2s"),
+		files("application-prod.yml application-eu.yml application.yml", "--ttl 1s / --ttl 2s / --ttl 3s"),
+		files("application-eu.yml application.yml application-prod.yml", "--ttl 1s / --ttl 2s / --ttl 3s"),
 		files("application.properties application.yml", "--ttl 4s"),
 		files("application.yml application.properties", "--ttl 4s"),
 		files("application-prod.yml application.properties", "--ttl 2s"),
-		files("application-prod.yml config/application.yml", "--ttl 9s"),
+		files("application-prod.yml config/application.yml", "--ttl 2s / --ttl 9s"),
 		files("config/application-prod.yml application.yml", "--ttl 9s"),
 		files("application-prod.yml src/main/resources/application.yml", "--ttl 2s"),
-		files("src/main/resources/application-prod.yml application.yml", "--ttl 1s"),
-		files("application-prod.yml bootstrap.yml", "--ttl 9s"),
+		files("src/main/resources/application-prod.yml application.yml", "--ttl 1s / --ttl 9s"),
+		files("application-prod.yml bootstrap.yml", "--ttl 2s / --ttl 9s"),
 		files("values-prod.yml values.yml", "--ttl 9s | values-prod.yml:1: lockWatchdogTimeout 9000 is overridden"),
 		files("application-prod.yml application.yml lock.yml", "--ttl 9s"),
-		files("application-prod.yml application.yml lock.yml", "--ttl 2s").beside("application.yml", "spring.config.import: lock.yml"),
+		files("application-prod.yml application.yml lock.yml", "--ttl 2s / --ttl 9s").beside("application.yml", "spring.config.import: lock.yml"),
 	)
 }
 
@@ -184,13 +169,13 @@ func TestComponentWhoseOptionsAreDropped(t *testing.T) {
 	const k8s, both = "k8s-lease", "{command: [--lease-duration=90s, --renew-deadline=60s]}"
 	const base = "services:\n  a: " + both + "\n  b: " + both
 	checkAll(t,
-		two(k8s, ".yml", base, "services: {b: {command: [-v]}}", "?b.yml:1: services.b.command drops a.yml:3: | 'a.yml#services.a' | alternatives: default."),
-		two(k8s, ".yml", "a: {leaseDuration: 90s}\nb: {leaseDuration: 90s}", "b: null", "?b.yml:1: b drops a.yml:2: | alternatives: default."),
+		two(k8s, ".yml", base, "services: {b: {command: [-v]}}", "default / --lease-duration 90s --renew-deadline 60s"),
+		two(k8s, ".yml", "a: {leaseDuration: 90s}\nb: {leaseDuration: 90s}", "b: null", "default / --lease-duration 90s"),
 		two(k8s, ".yml", base, "services: {b: "+both+"}", "--lease-duration 90s --renew-deadline 60s"+noDoubt),
 		two(k8s, ".yml", base, "services: {a: {command: []}, b: {command: []}}", noDoubt),
-		two(k8s, ".yml", "global: {leaseDuration: 90s}\nb: {args: [--lease-duration=90s]}", "b: {args: []}", "--lease-duration 90s"+noDoubt),
-		two(k8s, ".yml", "global: {leaseDuration: 90s}\nb: {leaseDuration: 90s}", "global: null", "--lease-duration 90s"+noDoubt),
-		two(k8s, ".yml", "x-base: {leaseDuration: 90s}\nb: {leaseDuration: 90s}", "x-base: null", "--lease-duration 90s"+noDoubt),
+		two(k8s, ".yml", "global: {leaseDuration: 90s}\nb: {args: [--lease-duration=90s]}", "b: {args: []}", "default / --lease-duration 90s"+noDoubt),
+		two(k8s, ".yml", "global: {leaseDuration: 90s}\nb: {leaseDuration: 90s}", "global: null", "default / --lease-duration 90s"+noDoubt),
+		two(k8s, ".yml", "x-base: {leaseDuration: 90s}\nb: {leaseDuration: 90s}", "x-base: null", "default / --lease-duration 90s"+noDoubt),
 		one(k8s, "a.yml#a", base, "--lease-duration 90s --renew-deadline 60s"+noDoubt).and("b.yml", "services: {b: {command: [-v]}}"),
 	)
 }
@@ -204,10 +189,10 @@ func TestSourceFileIsNoLayer(t *testing.T) {
 		return redisson("l.lock("+lease+", SECONDS);", want).and("b.yml", "lockWatchdogTimeout: 30000")
 	}
 	checkOnDisk(t,
-		shedlock("?application-prod.yml:1: | --config A.java --config application.yml --config application-prod.yml, and otherwise use --config A.java --config - < application.yml | alternatives: --ttl 2m."),
-		shedlock("?A file that was not checked"+noDoubt).and("b.yml", "port: 1"),
-		watchdog("5", "?A.java:2: | \n--ttl 30s; | alternatives: --renewal off --ttl 5s instead."),
-		watchdog("30", "?A.java:2: | \n--ttl 30s; | alternatives: --renewal off --ttl 30s instead."),
+		shedlock("?application-prod.yml:1: | \n--ttl 1h; | alternatives: --ttl 2m. | --config 'application-prod.yml#not:'"),
+		shedlock("?application-prod.yml:1: | alternatives: --ttl 2m.").and("b.yml", "port: 1"),
+		watchdog("5", "--renewal off --ttl 5s / --ttl 30s"),
+		watchdog("30", "--renewal off --ttl 30s / --ttl 30s"),
 		watchdog("-1", "--ttl 30s"+noDoubt),
 		redisPy(pythonClient+"r.lock('a', 9)", "--ttl 9s | a.py:3: lock.timeout 9 is"+noDoubt).and("b.yml", "lock_timeout: 9"),
 	)
@@ -220,21 +205,6 @@ func TestSampleInConfigMap(t *testing.T) {
 		one("k8s-lease", "a.yml", head+sample+"  lease-duration: 20s", "--lease-duration 20s"),
 		one("k8s-lease", "a.yml", "config:\n"+sample, "a.yml: no option found"),
 	)
-}
-
-func TestNeighbourThatCannotBeMerged(t *testing.T) {
-	const given = "a: {leaseDuration: 60s, renewDeadline: 40s}"
-	s := one("k8s-lease", "a.yml", given, "").beside("b.yml", "b: {leaseDuration: 30s}\nnodeLeaseDurationSeconds: 5").with("--retry-period=1s")
-	s.writeFiles(t)
-	settings, err := s.read(strings.Fields(s.args))
-	if err != nil || len(settings.Doubts) != 1 {
-		t.Fatalf("got %+v, %v", settings.Doubts, err)
-	}
-	d := settings.Doubts[0]
-	got := phrase.Flags(d.Flags) + ", or " + phrase.Flags(d.Alone)
-	if want := "--lease-duration 30s --renew-deadline 40s --retry-period 1s, or --lease-duration 30s --retry-period 1s"; got != want {
-		t.Errorf("got %s, want %s", got, want)
-	}
 }
 
 const (
@@ -273,7 +243,7 @@ func kustomizePins(t *testing.T, s scenario) map[string]string {
 	t.Helper()
 	s.writeFiles(t)
 	settings, files := s.request(strings.Fields(s.args))
-	places, _, err := Occurrences(t.Context(), []Reading{{settings, files}}, Folder{Dir: "."})
+	places, _, err := Occurrences(t.Context(), []Check{{settings, files}}, Folder{Dir: "."})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -313,21 +283,6 @@ func TestGatePinsTheKustomizationBesideAPatch(t *testing.T) {
 	}
 }
 
-func TestDefaultsOnTwoLinesAreOneJob(t *testing.T) {
-	const job = ")\nclass A {\n  @SchedulerLock(name = \"a\")\n  void a() {}\n}"
-	const most, least = `defaultLockAtMostFor = "20m"`, `defaultLockAtLeastFor = "5s"`
-	for _, arguments := range []string{most + ",\n    " + least, "\n    " + least + ",\n    " + most, "\n  mode = M, " + most + ",\n  " + least} {
-		s := one("shedlock-jdbc", "A.java", "@EnableSchedulerLock("+arguments+job, "")
-		settings, files := s.request([]string{s.args})
-		jobs, err := settings.Jobs(files)
-		if err != nil || len(jobs) != 2 {
-			t.Fatalf("%q: got %v, %v", arguments, jobs, err)
-		}
-		s.args, s.want = jobs[0].Files[0].String(), "--lock-at-least-for 5s --lock-at-most-for 20m"
-		s.check(t)
-	}
-}
-
 func TestInLayerOrder(t *testing.T) {
 	s := one("redisson", "application-prod.yml", "a: 1", "").and("A.java", "").and("application.yml#a", "a: 2").with("application.yml#b")
 	_, files := s.request(strings.Fields(s.args))
@@ -345,7 +300,7 @@ func TestSelectorsOfPlaces(t *testing.T) {
 		one("shedlock-redis", "A.java", `@SchedulerLock(name = "job", lockAtMostFor = "9m")`, "job"),
 	} {
 		settings, files := s.request([]string{s.args})
-		places, _, err := Occurrences(t.Context(), []Reading{{settings, files}}, Folder{})
+		places, _, err := Occurrences(t.Context(), []Check{{settings, files}}, Folder{})
 		if err != nil || !strings.HasPrefix(strings.Join(places[0].Selectors, " ")+" ", s.want+" ") {
 			t.Errorf("%q: got %+v, %v", s.files, places, err)
 		}

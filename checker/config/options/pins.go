@@ -14,18 +14,18 @@ import (
 	"lockcheck/specs"
 )
 
-// The other files of this package guess which keys a program reads. A gate records the user's
+// No file shows which of its keys a program reads. A gate records the user's
 // answer for each place where an option's name occurs, and this file lists those places.
 
-// A Reading is the settings and the files of one check.
-type Reading struct {
+// A Check is the settings and the files of one request.
+type Check struct {
 	*Settings
 	Files []File
 }
 
 // Occurrences returns the places in the files of some checks of one product, then those in the
 // files beside these and below a folder. The caveats name the files that may have more.
-func Occurrences(ctx context.Context, checks []Reading, below Folder) (all []report.Occurrence, caveats report.CaveatList, err error) {
+func Occurrences(ctx context.Context, checks []Check, below Folder) (all []report.Occurrence, caveats report.CaveatList, err error) {
 	var given []*file
 	var read []candidate
 	var r *reader
@@ -39,34 +39,32 @@ func Occurrences(ctx context.Context, checks []Reading, below Folder) (all []rep
 			whole := *f // applyPins removes settings
 			given = append(given, &whole)
 		}
-		for _, o := range r.kustomizePlaces() {
-			places = append(places, place{Occurrence: o})
-		}
+		withoutSetting := slices.Concat(r.kustomizePlaces(), r.optionalPlaces())
 		pinned := r.applyPins()
 		isRead := pinned.isRead()
-		for _, pin := range pinned.doubtPins {
-			places = append(places, place{Occurrence: pin})
+		for _, o := range slices.Concat(withoutSetting, pinned.doubtPins) {
+			places = append(places, place{Occurrence: o})
 		}
-		for _, c := range named {
-			if isRead(c) {
-				read = append(read, c)
-			}
-		}
+		read = append(read, filter(named, isRead)...)
 		for _, p := range places {
+			isImplied := slices.ContainsFunc(r.files, func(f *file) bool { return f.name == p.File && f.isImplied })
+			if below.Dir != "" && below.Skip != nil && isImplied && below.Skip(p.File) { // a clone lacks it
+				continue
+			}
 			id := [2]string{p.File, p.Key}
 			if _, known := index[id]; !known {
 				index[id], all = len(all), append(all, p.Occurrence)
 			}
 			o := &all[index[id]]
 			o.Group = cmp.Or(o.Group, p.Group)
-			o.Selected, o.Read = o.Selected || p.Selected, o.Read || p.Selected && !p.IsDoubt && isRead(p.candidate)
+			o.Selected, o.Read = o.Selected || p.Selected, o.Read || p.Read && o.IsDoubt || p.Selected && !p.IsDoubt && isRead(p.candidate)
 		}
 	}
 	l, err := listUnnamed(ctx, given, below)
 	if err != nil {
 		return nil, nil, err
 	}
-	others, err := l.parse(ctx, l.config, r.searchKeys(read))
+	others, err := l.parse(ctx, r.Settings, l.config, r.searchKeys(read))
 	for _, f := range others {
 		if ctx.Err() != nil {
 			return nil, nil, ctx.Err()
@@ -77,11 +75,8 @@ func Occurrences(ctx context.Context, checks []Reading, below Folder) (all []rep
 		}
 	}
 	if names := conditionNames(slices.Concat(given, others), all); names != nil && err == nil {
-		var keys []string
-		for _, name := range names {
-			keys = append(keys, name[strings.IndexByte(name, '.')+1:])
-		}
-		others, err = l.parse(ctx, l.config, keys)
+		keys := mapped(names, func(name string) string { return name[strings.IndexByte(name, '.')+1:] })
+		others, err = l.parse(ctx, r.Settings, l.config, keys)
 		all = withSwitches(all, slices.Concat(given, others), names)
 	}
 	if err != nil {
@@ -93,6 +88,27 @@ func Occurrences(ctx context.Context, checks []Reading, below Folder) (all []rep
 		caveats = append(caveats, report.Caveat{Kind: report.CaveatConfig, Text: text + " " + fix, Fix: fix})
 	}
 	return append(all, inSources...), caveats, err
+}
+
+// optionalPlaces returns those that need a pin only to be ignored: the keys that resemble an option, and those that
+// give an option's variable a value.
+func (r *reader) optionalPlaces() []report.Occurrence {
+	found, isNamed := slices.Clone(r.lookalikes()), keysOf(r.named)
+	usesVariable := func(c candidate) bool { return c.Variable != "" && c.Kind != configfile.Computed }
+	for _, c := range atMost(maxValues, firsts(filter(r.named, usesVariable), func(c candidate) string { return c.Variable })) {
+		for _, d := range r.variables().definitions(c.Variable) {
+			found = append(found, candidate{located: d, match: match{option: c.option, unit: c.unit}})
+		}
+	}
+	for _, c := range slices.Concat(mapped(r.named, r.imported)...) {
+		found = append(found, candidate{located: c.definition, match: c.match})
+	}
+
+	return mapped(filter(found, func(c candidate) bool { return !isNamed[c.Key] }), func(c candidate) report.Occurrence {
+		isRead, isPinned := c.in.pins[c.placeKey()]
+		value, _ := c.fingerprint()
+		return report.Occurrence{File: c.in.name, Key: c.placeKey(), Line: c.Line, Value: value, Read: isRead || !isPinned, Selected: true, IsDoubt: true, InLayer: c.in.isLayer()}
+	})
 }
 
 // conditionNames returns the dotted names in the conditions around the places in templates.
@@ -111,10 +127,7 @@ func conditionNames(files []*file, places []report.Occurrence) (names []string) 
 // withSwitches adds the booleans that some names of conditions end in, as Values.a.on does in a.on.
 // One of those can turn an option off without touching its place.
 func withSwitches(all []report.Occurrence, files []*file, names []string) []report.Occurrence {
-	known := map[[2]string]bool{}
-	for _, o := range all {
-		known[[2]string{o.File, o.Key}] = true
-	}
+	known := setOf(all, func(o report.Occurrence) [2]string { return [2]string{o.File, o.Key} })
 	for s := range settingsIn(files) {
 		id, value := [2]string{s.in.name, s.in.placeKeys()[s.Key]}, cmp.Or(strings.ToLower(s.Value), "null")
 		if isSwitch := s.Null || value == "true" || value == "false"; isSwitch && !known[id] && slices.ContainsFunc(names, func(name string) bool {
@@ -143,7 +156,9 @@ func (r *reader) applyPins() *reader {
 		f.Settings = slices.DeleteFunc(slices.Clone(f.Settings), func(s configfile.Setting) bool { return f.ignored[s.Key] })
 	}
 	pinned := r.newReader(r.files)
-	_ = pinned.findAndSelect() // the selectors were valid for the whole files
+	pinned.inputs, pinned.leftOut = r.inputs, r.leftOut
+	pinned.ignored = slices.DeleteFunc(slices.Clone(r.named), func(c candidate) bool { return !c.in.ignored[c.Key] })
+	_ = pinned.findAndSelect() // it has accepted the whole files
 	return pinned
 }
 
@@ -160,20 +175,23 @@ func (r *reader) isRead() func(candidate) bool {
 			leases[l.Twin] = l.key
 		}
 	}
-	v, err := r.agreedView()
+	v, err := r.views()
 	if err == nil {
-		_ = r.readView(v, false) // it finds the doubts, and the check reports its error
+		_ = v.readAll(false) // it finds the doubts, and the check reports its error
 	}
 	return func(c candidate) bool {
 		key := cmp.Or(leases[c.Key], c.Key)
-		return read[key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)] && !v.unread[key])
+		return read[key] && (err != nil || !v.unread[key])
 	}
 }
 
-func (r *reader) isSelected(c candidate) bool {
+func (r *reader) isSelected(c candidate) bool { return r.selection.keeps(c) && r.mayApply(c.located) }
+
+// mayApply is false for a setting that only other profiles than the selected ones have.
+func (r *reader) mayApply(l located) bool {
 	active, _ := r.activate(r.selection.profiles)
-	open := c.Part.Profiles() != nil && r.unselected(r.profiles) != nil || c.Part.Platforms() != nil && r.unselected(r.platforms) != nil
-	return r.selection.keeps(c) && (open || c.Part.Applies(active))
+	open := l.Part.Profiles() != nil && r.unselected(r.profiles) != nil || l.Part.Platforms() != nil && r.unselected(r.platforms) != nil
+	return open || l.Part.Applies(append(active, l.in.profile))
 }
 
 // A place is an occurrence, and its setting if it has one.
@@ -184,7 +202,7 @@ type place struct {
 
 // occurrences returns the places in the reader's files, each file's by line.
 func (r *reader) occurrences() []place {
-	return r.placesOf(slices.Concat(r.named, r.doubtful, r.mentions, r.lenientOptions(), r.misspelled()))
+	return r.placesOf(slices.Concat(r.named, r.doubtful, r.mentions, r.lenientOptions(), filter(r.lookalikes(), candidate.isMisspelled)))
 }
 
 // placesOf returns the places of some settings, and those that no setting stands for.
@@ -192,15 +210,19 @@ func (r *reader) placesOf(settings []candidate) (all []place) {
 	for _, f := range r.files {
 		var own []place
 		// The command line of a given resource is no place, since a pin must not undo what it overrides.
-		settings = append(settings, slices.DeleteFunc(patchesOf(f, r.named[:min(len(r.named), maxValues)]), func(c candidate) bool { return c.Key.Name != "patch" && !isEmbedded(c.Setting) })...)
+		settings = append(settings, slices.DeleteFunc(patchesOf(f, atMost(maxValues, r.named)), func(c candidate) bool { return c.Key.Name != "patch" && !isEmbedded(c.Setting) })...)
 		keys := f.placeKeys()
 		lines := strings.Split(f.text, "\n")
 		seen := map[string]bool{}
 		for _, c := range settings {
 			if key := keys[c.Key]; c.in == f && !seen[key] {
 				seen[key] = true
-				o := report.Occurrence{File: f.name, Key: key, Line: c.Line, Selected: r.isSelected(c)}
-				o.Value, o.Template = c.fingerprint(lines[min(c.Line, len(lines))-1])
+				o := report.Occurrence{File: f.name, Key: key, Line: c.Line, Selected: r.isSelected(c), HadValue: c.hadValue}
+				o.Value, o.Template = c.fingerprint()
+				o.HasValue = c.certain && c.isValid() || c.changesRead && c.Kind != configfile.Placeholder || c.Null
+				if c.Binding == configfile.Used {
+					o.Constant = c.name
+				}
 				if c.certain && o.Selected {
 					o.Group, _ = Respell(key, *c.option, specs.Option{Name: "any option"})
 				}
@@ -210,7 +232,10 @@ func (r *reader) placesOf(settings []candidate) (all []place) {
 		own = r.withCalls(f, own)
 		own = append(own, r.inText(f, lines, own)...)
 		for i, p := range own {
-			own[i].InLayer = f.isLayer()
+			own[i].InLayer, own[i].IsLoaded = f.isLayer(), f.isImplied
+			if f.isImplied {
+				own[i].Since = report.PinsTried
+			}
 			if p.candidate.Setting != nil {
 				own[i].Selectors = append(p.Selectors, p.candidate.lastingSelectors()...)
 			}
@@ -231,6 +256,7 @@ func (r *reader) withCalls(f *file, places []place) []place {
 		case l.Lease == nil || l.option == nil:
 			value := cmp.Or(l.Written, leaseStates[l.State])
 			o := report.Occurrence{File: f.name, Key: f.placeKeys()[l.Key], Line: l.Line, Value: value, Selected: r.isSelected(l.call()), Since: report.PinsAllLocks}
+			o.HasValue = l.option != nil && l.State == configfile.LeaseAbsent
 			places = append(places, place{o, l.call()})
 		case l.BesideLock:
 			since[l.Lease.Key] = report.PinsAllLocks
@@ -265,22 +291,12 @@ var leaseStates = map[configfile.LeaseState]string{
 	configfile.LeaseSetLater: "set later", configfile.LeaseUnread: "unread",
 }
 
-// misspelled returns the keys that are nearly the name of a duration.
-func (r *reader) misspelled() (all []candidate) {
-	for c := range r.candidates {
-		if c.option != nil || len(c.key.words) == 0 {
-			continue
-		}
-		last := c.key.words[c.key.keyStart(len(c.key.words)-1):]
-		if i := slices.IndexFunc(r.wanted, func(o specs.Option) bool {
-			return !o.Generic && o.Flag != "" && plausible(o, *c.Setting) &&
-				slices.ContainsFunc(o.Names(), func(name string) bool { return extends(last, name) || misspells(last, name) })
-		}); i >= 0 {
-			c.option = &r.wanted[i]
-			all = append(all, c)
-		}
+// isMisspelled reports whether a key that resembles an option is nearly the name of a duration.
+func (c candidate) isMisspelled() bool {
+	isClose := func(name string) bool {
+		return extends(splitWords(c.Key.Name), name) || misspells(splitWords(c.Key.Name), name)
 	}
-	return all
+	return !c.option.Generic && c.option.Flag != "" && c.Kind != configfile.Collection && slices.ContainsFunc(c.option.Names(), isClose)
 }
 
 var (
@@ -288,13 +304,14 @@ var (
 	plainValue  = regexp.MustCompile(`^\{\{-?\s*([$\w.]+)\s*(?:\|\s*quote\s*)?-?\}\}$`)
 	opensBlock  = regexp.MustCompile(`^\{\{-?\s*(?:if|else|with|range|/\*)`)
 	lineComment = regexp.MustCompile(`\s+#\s[^"'{}]*$`)
+	numbers     = regexp.MustCompile(`\b\d+(?:ms|s|m|h)\b|[\s=]\d+$`)
 	dottedName  = regexp.MustCompile(`[A-Za-z][\w.-]*`)
 )
 
-// fingerprint returns a text that changes with the setting's value, and shows it only if it is
-// no secret. It also reports whether a template fills the value in.
-func (c candidate) fingerprint(line string) (value string, templated bool) {
-	line = lineComment.ReplaceAllString(line, "")
+// fingerprint returns a text that changes with the setting's value, as far as that is surely no secret. It
+// also reports whether a template fills the value in.
+func (c candidate) fingerprint() (value string, templated bool) {
+	line := lineComment.ReplaceAllString(lineOf(c.in.text, c.Line), "")
 	actions := action.FindAllString(line, -1)
 	switch {
 	case c.calculated: // as suites of 0.13.0 have it
@@ -302,18 +319,36 @@ func (c candidate) fingerprint(line string) (value string, templated bool) {
 		return cmp.Or(c.duration(), c.Value), false
 	case c.Null || c.Empty:
 		return "null", false
-	case c.Kind == configfile.Placeholder && c.Variable != "":
+	case c.Kind == configfile.Placeholder && c.Variable != "" && !c.Key.IsCut():
 		return "$" + c.Variable, false
 	case c.Kind == configfile.Placeholder && len(actions) == 1 && plainValue.MatchString(actions[0]) && strings.HasSuffix(strings.TrimRight(line, `"' `), actions[0]):
 		return plainValue.FindStringSubmatch(actions[0])[1], true
-	case c.Value != "" || c.Strings != nil:
-		return configfile.Digest(fmt.Sprint(c.Variable, c.Value, c.Strings)), false
 	}
-	return digestOfLine(line), actions != nil
+	return c.digest(), actions != nil && c.Value == "" && c.Strings == nil
 }
 
-func digestOfLine(line string) string {
-	return configfile.Digest(strings.Join(strings.Fields(line), ""))
+// digest changes with a setting's number, its expression in code, or the actions of its template. It covers
+// no other text, which may be a password.
+func (l located) digest() string {
+	parts := slices.Clone(l.Patches)
+	if configfile.LooksLikeDuration(l.Value) || l.Value == "true" || l.Value == "false" {
+		parts = append(parts, l.Value)
+	}
+	line := lineOf(l.in.text, l.Line)
+	if l.in.Code && !l.Key.IsCut() {
+		return digestOf(append(parts, codeComment.ReplaceAllString(configfile.WithoutStrings(line), "")))
+	}
+	return digestOf(append(parts, actionsIn(line)...))
+}
+
+var codeComment = regexp.MustCompile(`(?://|/\*|#).*`)
+
+func actionsIn(line string) []string {
+	return mapped(action.FindAllString(line, -1), configfile.WithoutStrings)
+}
+
+func digestOf(texts []string) string {
+	return configfile.Digest(strings.Join(strings.Fields(strings.Join(texts, " ")), ""))
 }
 
 // inText returns the names that are in no setting, because they are inside a template's action
@@ -331,10 +366,17 @@ func (r *reader) inText(f *file, lines []string, known []place) (all []place) {
 			continue
 		}
 		for _, name := range dottedName.FindAllString(text, -1) {
-			if r.match(newKey(&configfile.Key{Name: name}), f).certain {
-				all = append(all, place{Occurrence: report.Occurrence{File: f.name, Key: numbered(count, name+f.conditionsAt(i+1)), Line: i + 1, Value: digestOfLine(line), Template: true}})
-				break
+			s := &configfile.Setting{Key: &configfile.Key{Name: name}, Line: i + 1}
+			if s.Address = s.Key; !r.match(newKey(s.Key), f).certain {
+				continue
 			}
+			if f.invalid || !strings.Contains(configfile.WithoutStrings(text), name) { // it may be part of a password
+				name = f.shownName(s)
+			}
+			value := digestOf(append(actionsIn(line), numbers.FindAllString(line, -1)...))
+			o := report.Occurrence{File: f.name, Key: numbered(count, name+f.conditionsAt(i+1)), Line: i + 1, Value: value, Template: true, HadValue: located{s, f}.hadValue}
+			all = append(all, place{Occurrence: o})
+			break
 		}
 	}
 	return all
@@ -372,12 +414,20 @@ func (f *file) placeKeys() map[*configfile.Key]string {
 	return f.keys
 }
 
+// placeKey returns the key of a setting's pin.
+func (l located) placeKey() string {
+	if key, isListed := l.in.placeKeys()[l.Key]; isListed {
+		return key
+	}
+	return l.in.placeName(l.Setting)
+}
+
 // placeName returns the name of a setting without the conditions of code or a template.
 func (f *file) placeName(s *configfile.Setting) string {
 	var names []string
-	for _, segment := range s.Address.Segments() {
-		if segment.Name != "" && (!segment.InList || !isNumber(segment.Name)) {
-			names = append(names, cmp.Or(segment.Pinned, segment.Name))
+	for _, segment := range f.shownSegments(s) {
+		if !segment.InList || !isNumber(segment.Name) {
+			names = append(names, segment.Name)
 		}
 	}
 	if last := len(names) - 1; f.Code && last > 0 { // the label of "o.ttl = 5" repeats its name

@@ -12,7 +12,7 @@ import (
 func listOccurrences(t *testing.T, product string, in Folder, files ...File) string {
 	t.Helper()
 	s, _ := Vocabulary{Options: specs.Entry{Name: product}.Options(), product: product}.Translate(nil)
-	found, _, err := Occurrences(t.Context(), []Reading{{s, files}}, in)
+	found, _, err := Occurrences(t.Context(), []Check{{s, files}}, in)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,17 +33,17 @@ func TestOccurrences(t *testing.T) {
 	const k8s = "k8s-lease"
 	for _, c := range []struct{ product, name, text, want string }{
 		{k8s, "a.yml", "all: [{e: {leaseDuration: 9s}}, {e: {leaseDuration: 9s}}]", "all.e.leaseDuration = read; all.e.leaseDuration (2) = read"},
-		{k8s, "a.yml", "e: {retryPeriod: 4s, probeRetryPeriod: 1m, leaseDuraton: 9s}", "e.retryPeriod = read; e.probeRetryPeriod = 1m; e.leaseDuraton = 9s"},
+		{k8s, "a.yml", "e: {retryPeriod: 4s, probeRetryPeriod: 1m, leaseDuraton: 9s}", "e.retryPeriod = read; e.probeRetryPeriod = read; e.leaseDuraton = 9s"},
 		{k8s, "a.yml#a", "a: {retryPeriod: 4s}\nb: {retryPeriod: hunter2}", "a.retryPeriod = read; b.retryPeriod = sha256:"},
 		{"redisson", "a.yml#default", "lockWatchdogTimeout: 9000\n---\nspring.profiles: dev\nlockWatchdogTimeout: 1000", "lockWatchdogTimeout = read; lockWatchdogTimeout, for dev = 1s"},
 		{"redisson", "a.yml", "redisson: {lockWatchdogTimeout: 9000, retryAttempts: 4}\nhttp: {retryAttempts: 2}", "redisson.lockWatchdogTimeout = read; redisson.retryAttempts = read"},
-		{k8s, "a.yml", "'https://u:hunter2@h': {retryPeriod: 4s}", "sha256:"},
+		{k8s, "a.yml", "'https://u:hunter2@h': {retryPeriod: 4s}", "***.retryPeriod = read"},
 		{k8s, "a.yml#b", "b: {leaseDuration: 9s}\nargs:\n- --retry-period={{ .Values.a }} # why", "b.leaseDuration = read; args.retry-period = .Values.a"},
 
 		{k8s, "a.go", "if slow &&\n\tbig {\n\to.LeaseDuration = time.Hour\n} else {\n\to.RetryPeriod = time.Second\n}\no.RenewDeadline = time.Minute",
 			"o.LeaseDuration, if slow&&big = read; o.RetryPeriod, if slow&&big else = read; o.RenewDeadline = read"},
 		{k8s, "a.go", "switch size {\ncase 1:\ncase 2:\n\to.LeaseDuration = time.Hour\n}", "o.LeaseDuration, switch size case 2 = read"},
-		{"redis-py", "a.py", "if key == 'hunter2':\n    r.lock('a', timeout=9)", "r.lock.timeout, if key==sha256:f52fbd32 = read"},
+		{"redis-py", "a.py", "if key == 'hunter2':\n    r.lock('a', timeout=9)", "r.lock.timeout, if key==*** = read"},
 		{"redis", "a.py", "if slow:\n    if r.set(k, v, nx=True, ex=9):\n        run()", "set.ex, in a lock call, if slow = read"},
 		{"redis", "a.py#a", "def a():\n    r.set(k, v, nx=True, ex=9)\ndef b():\n    r.set(k, v, nx=True, ex=5)", "a.set.ex, in a lock call = read; b.set.ex, in a lock call = 5s"},
 		{"redis-py", "a.py#a", "def a():\n    r.lock(k, 9)\ndef b():\n    r.lock(k, 5 + 1)", "a.r.lock.timeout = read; b.r.lock.timeout = sha256:"},
@@ -61,7 +61,7 @@ func TestOccurrences(t *testing.T) {
 		{k8s, "a.yml#none", "leaseDuration: 9s\n---\nspring.config.activate.on-cloud-platform: a\nleaseDuration: 5s", "leaseDuration = read; leaseDuration, for a = 5s"},
 		{k8s, "a.yml", "leaseDuration: 9s\n---\nspring.profiles: dev\nleaseDuration: 5s", "leaseDuration = read; leaseDuration, for dev = read"},
 		{k8s, "a.yml", "leaseDuration: 9s\nleaseDurationOverride: 5s\n'-': 1", "leaseDuration = read; leaseDurationOverride = 5s"},
-		{k8s, "a.yml", "a@b: {leaseDuration: 9s}", "a@b.leaseDuration = read"},
+		{k8s, "a.yml", "a@b: {leaseDuration: 9s}", "***.leaseDuration = read"},
 		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ .a }}s'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
 		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ f .a }}'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
 		{k8s, "a.yml#a", "a: {leaseDuration: 9s}\nb:\n  leaseDuration: '{{ .a }}{{ .a }}'", "a.leaseDuration = read; b.leaseDuration = sha256:"},
@@ -104,11 +104,11 @@ func TestValuesThatDependOnTheParser(t *testing.T) {
 	for _, s := range []scenario{
 		one(k8s, "a.yml", "e: {leaseDuration: 90s}\nn: 2\ne: {enabled: true}", "a.yml:1: | line 3, on which YAML parsers differ"),
 		one(k8s, "a.json", "{\"e\": {\"leaseDuration\": \"90s\"},\n\"e\": {}}", "a.json:1: | line 2"),
-		one(k8s, "a.yml", "x: &x {leaseDuration: 20s}\ne:\n  leaseDuration: 90s\n  <<: *x", "a.yml:1: | line 3"),
-		one(k8s, "a.yml", "x-a: &x {env: {LEASE_DURATION: 20s}}\ne:\n  env: {}\n  <<: *x", "a.yml:1: | line 3"),
+		one(k8s, "a.yml", "x: &x {leaseDuration: 20s}\ne:\n  leaseDuration: 90s\n  <<: *x", "a.yml:3: e.leaseDuration 90s may be replaced by line 4, on which YAML parsers differ"),
+		one(k8s, "a.yml", "x-a: &x {env: {LEASE_DURATION: 20s}}\ne:\n  env: {}\n  <<: *x", "default / --lease-duration 20s"),
 		one(k8s, "a.yml", "e: {leaseDuration: 90s}\ne: {leaseDuration: 90s}\nn: 1\nn: 2", "--lease-duration 90s"),
-		one(k8s, "a.yml", "x-a: &x {retryPeriod: 4s}\ne:\n  leaseDuration: 90s\n  <<: *x", "--lease-duration 90s --retry-period 4s"),
-		one(k8s, "a.yml", "x-a: &x {env: {LEASE_DURATION: 90s}}\ne: {<<: *x, env: {TZ: UTC}}", " | so the default applies"),
+		one(k8s, "a.yml", "x-a: &x {retryPeriod: 4s}\ne:\n  leaseDuration: 90s\n  <<: *x", "--retry-period 4s / --lease-duration 90s --retry-period 4s"),
+		one(k8s, "a.yml", "x-a: &x {env: {LEASE_DURATION: 90s}}\ne: {<<: *x, env: {TZ: UTC}}", "default / --lease-duration 90s | so the default applies"),
 	} {
 		s.check(t)
 	}
@@ -125,17 +125,17 @@ func TestPinsOverruleGuesses(t *testing.T) {
 		one("symfony", "a.yml", "report: {ttl: 9}", "--ttl 9s").pinned("read report.ttl"),
 		one("symfony", "a.yml", "ttl: 9", "a.yml: no option is pinned as read").pinned("ignored ttl"),
 		one(k8s, "a.yml", components, "--lease-duration 60s --retry-period 5s").pinned("ignored web.election.leaseDuration"),
-		one(k8s, "a.yml", "retryPeriod: 5s\nprobeRetryPeriod: 9s", "a.yml:2: | conflicts").pinned("read probeRetryPeriod"),
+		one(k8s, "a.yml", "retryPeriod: 5s\nprobeRetryPeriod: 9s", "--retry-period 5s / --retry-period 9s").pinned("read probeRetryPeriod"),
 		one(k8s, "a.yml", deployment("a", "{name: m, args: [--lease-duration=9s, --retry-period=1s]}"), "--retry-period 1s").
 			pinned("ignored Deployment/a containers.m.args.lease-duration"),
 		one("redis", "a.py", limiter, "--ttl 9s | alternatives: none.").pinned("read "+lease, "ignored "+marker),
-		one("redis", "a.py", limiter, "?a.py:1: | \n--ttl 100ms; | alternatives: --ttl 9s.").pinned("read "+lease, "read "+marker),
+		one("redis", "a.py", limiter, "--ttl 100ms / --ttl 9s").pinned("read "+lease, "read "+marker),
 		redisPy("r.lock('a', 9)\nr.lock('b', 5)", "--ttl 9s | alternatives: none.").pinned("read r.lock.timeout", "ignored r.lock.timeout (2)"),
 
 		// A suite without the pin of a call keeps its values, and a failure of that call is the result.
-		one("redis", "a.py", "r.set(b, t, nx=True, px=100)", "?a.py:1: | \n--ttl 9s; | alternatives: --ttl 100ms.").and("b.yml", "EX: 9").pinned("read EX"),
-		one("redis", "a.py", "r.set(b, t, nx=True, px=100)", "?a.py:1: | alternatives: --ttl 100ms.").and("b.yml", "EX: 9").pinned("read EX", "read "+marker),
-		nodeRedlock("const LOCK_DURATION = 9000\nredlock.acquire(keys, LOCK_DURATION * 2)", "?a.ts:2: | \n--ttl 9s; | alternatives: --ttl 18000ms instead.").pinned("read LOCK_DURATION"),
+		one("redis", "a.py", "r.set(b, t, nx=True, px=100)", "--ttl 100ms / --ttl 9s").and("b.yml", "EX: 9").pinned("read EX"),
+		one("redis", "a.py", "r.set(b, t, nx=True, px=100)", "--ttl 100ms / --ttl 9s").and("b.yml", "EX: 9").pinned("read EX", "read "+marker),
+		nodeRedlock("const LOCK_DURATION = 9000\nredlock.acquire(keys, LOCK_DURATION * 2)", "--ttl 18000ms").pinned("read LOCK_DURATION"),
 	)
 }
 

@@ -3,8 +3,10 @@ package options
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
 )
 
 // These select none of the profiles or cloud platforms that a file names, as in Spring.
@@ -14,23 +16,59 @@ const (
 )
 
 // namesIn returns the names that the files have conditions on, and then the name for none of them.
-func namesIn(files []*file, of func(*configfile.Part) []string, none string) (names []string) {
-	seen := map[string]bool{none: true}
-	conditional := false
+func namesIn(files []*file, of func(*file, *configfile.Part) []string, none string) (names []string) {
 	for _, f := range files {
 		for _, part := range f.outline.Parts() {
-			for _, name := range of(part) {
-				conditional = true
-				if !seen[name] {
-					seen[name], names = true, append(names, name)
-				}
-			}
+			names = append(names, of(f, part)...)
 		}
 	}
-	if conditional {
-		names = append(names, none)
+	if names == nil {
+		return nil
+	}
+	return append(firsts(filter(names, func(name string) bool { return name != none }), strings.Clone), none)
+}
+
+func profilesOf(f *file, p *configfile.Part) []string {
+	if f.profile == "" {
+		return p.Profiles()
+	}
+	return append(p.Profiles(), f.profile)
+}
+
+func platformsOf(_ *file, p *configfile.Part) []string { return p.Platforms() }
+
+// applies reports whether a document of the file counts with some profiles.
+func (f *file) applies(p *configfile.Part, active []string) bool {
+	return (f.profile == "" || slices.Contains(active, f.profile)) && p.Applies(active)
+}
+
+// declaredProfiles returns those of spring.profiles.active, with "" for a placeholder.
+func (r *reader) declaredProfiles() (names []string) {
+	for s := range settingsIn(r.files) {
+		if s.in.Code || !strings.HasSuffix(Fold(s.Key.Name), "active") || !strings.HasSuffix(Fold(s.Key.String()), "springprofilesactive") {
+			continue
+		}
+		names = append(names, s.Strings...)
+		names = append(names, strings.FieldsFunc(s.Value, func(r rune) bool { return r == ',' || r == ' ' })...)
+		if s.Kind == configfile.Placeholder {
+			names = append(names, "")
+		}
 	}
 	return names
+}
+
+// onlyProfile returns the profile that the user has selected by giving its file and no other, or "".
+func (r *reader) onlyProfile() string {
+	if len(r.unselected(r.profiles)) != 2 { // with the default
+		return ""
+	}
+	name := r.profiles[0]
+	included, _ := r.activations([]string{name})
+	activatesOther := slices.ContainsFunc(slices.Concat(r.declaredProfiles(), included), func(other string) bool { return other != name })
+	if activatesOther || !slices.ContainsFunc(r.files, func(f *file) bool { return f.profile == name }) {
+		return ""
+	}
+	return name
 }
 
 // activate adds the profiles that Spring turns on with the given ones: those of
@@ -40,17 +78,12 @@ func (r *reader) activate(profiles []string) ([]string, error) {
 	for {
 		added, unknown := r.activations(active)
 		before := len(active)
-		for _, name := range added {
-			if !slices.Contains(active, name) && len(active) <= maxValues {
-				active = append(active, name)
-			}
-		}
-		if len(active) > maxValues {
+		if active = appendNew(active, added...); len(active) > maxValues {
 			return nil, fmt.Errorf("%s: more than %d profiles are active", r.fileLabels(), maxValues)
 		} else if len(active) > before {
 			continue
 		}
-		i := slices.IndexFunc(r.named, func(c candidate) bool { return !c.Part.Applies(active) && !r.isGiven(*c.option) })
+		i := slices.IndexFunc(r.named, func(c candidate) bool { return !c.in.applies(c.Part, active) && !r.isGiven(*c.option) })
 		if unknown != "" && i >= 0 {
 			c := r.named[i]
 			return nil, c.refuse(c.option, "%s%s applies if the placeholder at %s turns on its profile; resolve it", c.path(), c.shown(), unknown)
@@ -65,7 +98,7 @@ func (r *reader) activations(active []string) (names []string, unknown string) {
 	definers := map[string]*configfile.Part{}
 	for _, f := range slices.Backward(r.files) {
 		for _, part := range slices.Backward(f.outline.Parts()) {
-			if part.Activations == nil || !part.Applies(active) {
+			if part.Activations == nil || !f.applies(part, active) {
 				continue
 			}
 			for _, a := range part.Activations {
@@ -92,84 +125,96 @@ func (r *reader) unselected(names []string) []string {
 	return names
 }
 
-// withSettings drops the last name, which stands for none of the others, if all parts need one of them.
-func (r *reader) withSettings(names []string, needsName func(*configfile.Part) bool) []string {
-	for _, f := range r.files {
-		if slices.ContainsFunc(f.outline.Parts(), func(p *configfile.Part) bool { return !needsName(p) }) {
-			return names
-		}
+// choicesOf returns each way to add one of some names, unless one is selected. The last name stands for none
+// of the others, which is no choice if every document needs one.
+func (r *reader) choicesOf(names []string, needsName func(*file, *configfile.Part) bool) (all [][]string) {
+	isUnconditional := func(f *file) bool {
+		return slices.ContainsFunc(f.outline.Parts(), func(p *configfile.Part) bool { return !needsName(f, p) })
 	}
-	return names[:max(min(1, len(names)), len(names)-1)]
+	names = r.unselected(names)
+	if len(names) > 1 && !slices.ContainsFunc(r.files, isUnconditional) {
+		names = names[:len(names)-1]
+	}
+	if names == nil {
+		return [][]string{nil}
+	}
+	return slices.Collect(slices.Chunk(names, 1))
 }
 
-// agreedView returns the view of the selected profiles and cloud platform. If either is not
-// selected, all must give the same values, because the files do not say which one is deployed.
-func (r *reader) agreedView() (*view, error) {
-	profiles, platforms := r.unselected(r.profiles), r.unselected(r.platforms)
-	profiles = r.withSettings(profiles, func(p *configfile.Part) bool { return p.Conditional() && p.Profiles() != nil })
-	platforms = r.withSettings(platforms, func(p *configfile.Part) bool { return p.Platforms() != nil })
-	if max(1, len(profiles))*max(1, len(platforms)) > maxValues {
+// profileChoices returns the profiles with which the files may be deployed, beside the selected ones.
+func (r *reader) profileChoices() [][]string {
+	all := r.choicesOf(r.profiles, func(f *file, p *configfile.Part) bool {
+		return f.profile != "" || p.Conditional() && p.Profiles() != nil
+	})
+	isOpen := r.unselected(r.profiles) != nil
+	for _, c := range r.named {
+		// No single profile meets "a & b", and a profile's file counts even if another one is selected.
+		needed := profilesOf(c.in, c.Part)
+		if !isOpen && c.in.profile != "" {
+			needed = []string{c.in.profile}
+		}
+		applies := func(choice []string) bool {
+			active, _ := r.activate(slices.Concat(r.selection.profiles, choice, c.Part.Platforms()))
+			return c.in.applies(c.Part, active)
+		}
+		if (isOpen || c.in.profile != "") && needed != nil && len(all) <= maxValues && !slices.ContainsFunc(all, applies) {
+			all = append(all, subsetThat(applies, needed)...)
+		}
+	}
+	return all
+}
+
+// subsetThat returns a list with the first subset of some names that meets a condition, or an empty one.
+func subsetThat(meets func([]string) bool, names []string) [][]string {
+	const most = 8
+	for members := range 1 << min(len(names), most) {
+		var subset []string
+		for i, name := range names {
+			if i >= most || members&(1<<i) != 0 {
+				subset = append(subset, name)
+			}
+		}
+		if meets(subset) {
+			return [][]string{subset}
+		}
+	}
+	return nil
+}
+
+// views returns a view for each profile and cloud platform that may be deployed. The first has the others.
+func (r *reader) views() (*view, error) {
+	profiles := r.profileChoices()
+	platforms := r.choicesOf(r.platforms, func(_ *file, p *configfile.Part) bool { return p.Platforms() != nil })
+	if len(profiles)*len(platforms) > maxValues {
 		return nil, fmt.Errorf("%s: more than %d profiles; select one, as FILE#PROFILE", r.fileLabels(), maxValues)
 	}
+
 	var views []*view
-	for i := range max(1, len(platforms)) {
-		for j := range max(1, len(profiles)) {
-			v, err := r.newView(slices.Concat(r.selection.profiles, profiles[j:min(j+1, len(profiles))], platforms[i:min(i+1, len(platforms))]))
+	for _, platform := range platforms {
+		for _, profile := range profiles {
+			choice := slices.Concat(profile, platform)
+			if slices.ContainsFunc(choice, r.leavesOutProfile) {
+				continue
+			}
+			v, err := r.newView(choice)
 			if err != nil {
 				return nil, err
 			}
 			views = append(views, v)
-			c, differs := r.difference(views[0], v)
-			if !differs {
-				c, differs = r.difference(v, views[0])
-			}
-			if differs && j == 0 {
-				return nil, r.profileConflict(c, "on every cloud platform", platforms)
-			} else if differs {
-				return nil, r.profileConflict(c, "in every profile", profiles)
-			}
 		}
 	}
-	first := views[0]
-	first.others = views[1:]
-	values := distinct(first.kept)
-	for _, c := range r.named { // a condition such as "a & b" holds for no single profile
-		applies := func(v *view) bool { return c.Part.Applies(v.active) }
-		same := func(d candidate) bool { return d.option == c.option && !clash(c, d) }
-		if profiles == nil || r.isGiven(*c.option) || !r.selection.keeps(c) {
-			continue
-		}
-		isCovered := slices.ContainsFunc(views, applies) || slices.ContainsFunc(values, same)
-		mayBeDeployed := platforms != nil || c.Part.Platforms() == nil
-		if !isCovered && mayBeDeployed {
-			return nil, r.profileConflict(c, "in every profile", profiles)
-		}
+	if views == nil {
+		return nil, fmt.Errorf("%s: every profile is left out", r.fileLabels())
 	}
-	return first, nil
+	views[0].others = views[1:]
+	return views[0], nil
 }
 
-// difference returns a value that a has and b does not.
-func (r *reader) difference(a, b *view) (candidate, bool) {
-	theirs := distinct(b.kept)
-	for _, c := range distinct(a.kept) {
-		same := func(d candidate) bool { return d.option == c.option && !clash(c, d) }
-		matters := !r.isGiven(*c.option) && (isSetting(*c.option) && (len(flagsOf(*c.option)) > 0 || c.option.Loop) || !c.isValid() || c.option.Untested != nil)
-		if matters && !slices.ContainsFunc(theirs, same) {
-			return c, true
-		}
-	}
-	return candidate{}, false
+func (r *reader) leavesOutProfile(name string) bool {
+	return slices.Contains(r.selection.excludedProfiles, name) || r.isSettled(r.profilePin(name))
 }
 
-func (r *reader) profileConflict(c candidate, where string, names []string) error {
-	f := c.in
-	if !c.Part.Conditional() {
-		hasNames := func(p *configfile.Part) bool { return p.Profiles() != nil || p.Platforms() != nil }
-		f = r.files[slices.IndexFunc(r.files, func(f *file) bool { return slices.ContainsFunc(f.outline.Parts(), hasNames) })]
-	}
-	e := c.refuse(c.option, "%s%s does not hold %s", c.path(), c.shown(), where)
-	for _, name := range names[:min(len(names), maxChoices)] {
-		e.Choices = append(e.Choices, r.arguments(map[*file][]string{f: append([]string{name}, f.selectors...)}))
-	}
-	return e
+// profilePin returns the pin with which a gate leaves a profile or a cloud platform out.
+func (r *reader) profilePin(name string) report.Occurrence {
+	return report.Occurrence{File: r.files[0].name, Key: "the profile " + name + report.DoubtPlace, Line: 1, Selected: true, IsDoubt: true}
 }

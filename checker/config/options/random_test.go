@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -54,45 +55,35 @@ func helmMerge(base, overlay map[string]any) map[string]any {
 	return merged
 }
 
-// TestRandomLayers compares two files with the one that Helm would merge from them, and
-// follows a random suggestion until no conflict is left.
+// TestRandomLayers compares two files with the one that Helm would merge from them. They have its readings,
+// and others only for a part that has lost an option to the overlay.
 func TestRandomLayers(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	text := func(values map[string]any) string {
 		data, _ := yaml.Marshal(values)
 		return string(data)
 	}
-	outcome := func(s scenario) string {
-		settings, err := s.read(strings.Fields(s.args))
-		if err != nil && strings.Contains(err.Error(), "conflicts") {
-			return "conflict"
+	readings := func(s scenario) (all []string, hasLost bool) {
+		settings, _ := s.read(strings.Fields(s.args))
+		for _, r := range settings.differentReadings() {
+			all = append(all, phrase.Flags(r.Flags))
 		}
-		return phrase.Flags(settings.Flags())
+		slices.Sort(all)
+		return all, settings.first != nil && settings.first.dropped != nil
 	}
-	conflicts := 0
+	several := 0
 	for range 300 {
 		base, overlay := randomValues(r, 2, false), randomValues(r, 2, true)
 		s := two("k8s-lease", ".yml", text(base), text(overlay), "")
-		got, want := outcome(s), outcome(one(s.product, "a.yml", text(helmMerge(base, overlay)), ""))
-		if got != want {
+		got, hasLost := readings(s)
+		want, _ := readings(one(s.product, "a.yml", text(helmMerge(base, overlay)), ""))
+		isMissing := func(flags string) bool { return !slices.Contains(got, flags) }
+		if slices.ContainsFunc(want, isMissing) || len(got) != len(want) && !hasLost {
 			t.Fatalf("%q: got %q, want %q", s.files, got, want)
 		}
-		for step := 0; outcome(s) == "conflict"; step++ {
-			_, err := s.read(strings.Fields(s.args))
-			choices := suggestions(err)
-			if len(choices) == 0 {
-				break // one program may get both values
-			} else if step == 2 { // there are two options
-				t.Fatalf("%q with %s: %v", s.files, s.args, err)
-			}
-			s.args = strings.Join(choices[r.IntN(len(choices))], " ")
-			if outcome(s) == "" {
-				t.Fatalf("%q with %s gives no values", s.files, s.args)
-			}
-			conflicts++
-		}
+		several += min(1, max(0, len(want)-1))
 	}
-	if conflicts < 10 {
-		t.Errorf("only %d conflicts", conflicts)
+	if several < 10 {
+		t.Errorf("only %d samples have several readings", several)
 	}
 }

@@ -12,41 +12,27 @@ import (
 // This file refuses files that set no option.
 
 // mainOption returns the option without which a check says little about the user's lock: its lease, if it has one.
-func (r *reader) mainOption() (specs.Option, bool) {
-	for _, fits := range []func(specs.Option) bool{
-		func(o specs.Option) bool { return r.usersModel && r.roles[o.Flag] == "lease" },
-		func(o specs.Option) bool { return o.Flag != "" },
-		isSetting,
-	} {
-		if i := slices.IndexFunc(r.wanted, fits); i >= 0 {
-			return r.wanted[i], true
-		}
-	}
-	return specs.Option{}, false
+func (r *reader) mainOption() specs.Option {
+	leases := filter(r.wanted, func(o specs.Option) bool { return r.usersModel && r.roles[o.Flag] == "lease" })
+	durations := filter(r.wanted, func(o specs.Option) bool { return o.Flag != "" })
+	return slices.Concat(leases, durations, filter(r.wanted, isSetting), []specs.Option{{}})[0]
 }
 
 // noOptions handles files that set no option. They are an error, unless they show the lock, and a flag gives its main option.
 func (r *reader) noOptions() error {
-	path := r.fileLabels()
-	main, found := r.mainOption()
+	path, main := r.fileLabels(), r.main
 	switch {
-	case !found:
+	case main.Name == "":
 		return fmt.Errorf("%s: the model has no durations to read", path)
 	case r.isGiven(main) && r.showsLock(main):
 		return nil
-	case slices.ContainsFunc(r.files, func(f *file) bool { return len(f.pins) > 0 }):
+	case r.isGated():
 		return fmt.Errorf("%s: no option is pinned as read", path)
 	}
 
-	var names []string
-	hint := ""
-	for _, o := range r.wanted {
-		if isSetting(o) {
-			names = append(names, o.Name)
-		}
-		if o.Generic && o.OnlyUnder == nil && hint == "" {
-			hint = fmt.Sprintf(" (%s counts at the top level or under %s)", o.Name, phrase.Or(sections(o)))
-		}
+	names, hint := mapped(filter(r.wanted, isSetting), func(o specs.Option) string { return o.Name }), ""
+	if generic := filter(r.wanted, func(o specs.Option) bool { return o.Generic && o.OnlyUnder == nil }); generic != nil {
+		hint = fmt.Sprintf(" (%s counts at the top level or under %s)", generic[0].Name, phrase.Or(sections(generic[0])))
 	}
 	remedy := "give the file that sets one"
 	if slices.ContainsFunc(r.files, func(f *file) bool { return f.HasSample }) {
@@ -62,11 +48,11 @@ func (r *reader) noOptions() error {
 
 // showsLock reports whether the files have anything for which the flag of an option can stand.
 func (r *reader) showsLock(o specs.Option) bool {
-	_, resembled := r.lookalike([]specs.Option{o}, func(candidate) bool { return true })
+	isResembled := slices.ContainsFunc(r.lookalikes(), func(c candidate) bool { return c.option.Name == o.Name })
 	hasFeature := slices.ContainsFunc(r.files, func(f *file) bool {
 		return slices.ContainsFunc(f.Uncovered, func(use configfile.UncoveredUse) bool { return use.IsOf(r.product) })
 	})
-	return resembled != nil || hasFeature || r.named != nil || r.locks != nil || r.mentions != nil || r.files[0].gated
+	return isResembled || hasFeature || r.named != nil || r.locks != nil || r.mentions != nil || r.isGated()
 }
 
 // otherProduct returns the advice to check the product whose call the files have, or "".
@@ -79,4 +65,8 @@ func (r *reader) otherProduct() string {
 		}
 	}
 	return ""
+}
+
+func (r *reader) isGated() bool {
+	return slices.ContainsFunc(r.files, func(f *file) bool { return len(f.pins) > 0 })
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -94,7 +93,6 @@ func TestRefusalsNameTheirFlags(t *testing.T) {
 		one(k8s, "a.yml", "leaseDuraton: 40s", lease),
 		one(k8s, "a.yml", "note: try leaseDuration=40s", lease),
 		one(k8s, "a.yml", "leaseDuration: ${A}\nrenewDeadline: soon", lease+" "+renew),
-		one(k8s, "a.yml", "leaseDuration: 5s\nleaseDuration: 6s", lease),
 		one(k8s, "a.yml", "leaderElection: {enabled: false, leaseDuration: 0400}", "leader-elect "+lease),
 		two(k8s, ".yml", "e: {leaseDuration: 40s}", "e:", lease),
 	} {
@@ -130,35 +128,20 @@ var severalLeases = []scenario{
 	}, "A.java a.yml", ""},
 }
 
-var offeredFiles = regexp.MustCompile(`(?: --config [^ ,]+)+(?: --\w+)?`)
-
-func TestOfferedSelectorsLeaveOneLease(t *testing.T) {
+// With several leases, a flag either stands for the one that is open, or is refused with choices that leave one.
+func TestChoicesOfARefusedFlagLeaveOneLease(t *testing.T) {
 	for _, s := range severalLeases {
-		settings, err := s.read(strings.Fields(s.args))
-		var lines []string
-		for _, d := range generalDoubts(settings) {
-			lines = append(lines, d.Answer)
+		flag := "--ttl=7s"
+		settings, err := s.read(append(strings.Fields(s.args), flag))
+		if err == nil && len(settings.differentReadings()) < 2 {
+			t.Errorf("%q: the flag has replaced every lease", s.files)
 		}
-		if err != nil {
-			lines = []string{err.Error()}
+		if err != nil && len(suggestions(err)) < 2 {
+			t.Errorf("%q: no choice in %v", s.files, err)
 		}
-		if lines == nil {
-			t.Errorf("%q has only one lease", s.files)
-		}
-
-		for _, line := range lines {
-			offers := offeredFiles.FindAllString(line, -1)
-			if offers == nil {
-				t.Errorf("%q: no selector in %s", s.files, line)
-			}
-			for _, offer := range offers {
-				args := strings.Fields(strings.NewReplacer("--config", "", "'", "").Replace(offer))
-				if last := &args[len(args)-1]; strings.HasPrefix(*last, "--") {
-					*last += "=9s"
-				}
-				if chosen, next := s.read(args); next != nil || len(generalDoubts(chosen)) > 0 {
-					t.Errorf("after %s\n%v gives %v and %v", line, args, next, chosen.Doubts)
-				}
+		for _, args := range suggestions(err) {
+			if chosen, next := s.read(append(args, flag)); next != nil || len(chosen.differentReadings()) != 1 {
+				t.Errorf("after %v\n%v gives %v and %s", err, args, next, describeReadings(chosen))
 			}
 		}
 	}

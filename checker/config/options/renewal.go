@@ -32,19 +32,12 @@ func (v *view) warnOfRenewalIntervals() {
 	if !v.setsRenewal || !slices.Contains(v.Durations, renewFlag) || v.isGiven(specs.Option{Flag: renewFlag}) {
 		return
 	}
-	main, _ := v.mainOption()
-	accounted := v.accounted()
-	for _, c := range v.lenientOptions() {
-		accounted[c.Key] = true
-	}
+	accounted, isLenient := v.accounted(), keysOf(v.lenientOptions())
 
 	var places []string
 	for c := range v.candidates {
-		if accounted[c.Key] || !v.isRenewalInterval(c, main) || !v.includes(c) {
-			continue
-		}
-		if place := c.place() + ": " + c.path(); !slices.Contains(places, place) && len(places) < maxChoices {
-			places = append(places, place)
+		if !accounted[c.Key] && !isLenient[c.Key] && len(places) < maxChoices && v.isRenewalInterval(c, v.main) && v.includes(c) {
+			places = appendNew(places, c.place()+": "+c.path())
 		}
 	}
 	if places == nil {
@@ -105,22 +98,15 @@ func (v *view) asksForRenewal() bool {
 	return slices.ContainsFunc([]string{renewFlag, "renewal", "extend"}, func(flag string) bool { return v.params[flag] != "" })
 }
 
-// markRenewedLeases records at the source of each lease where its lock is renewed. --renew applies to
-// all checked locks, so it marks none unless all of them are.
-func (v *view) markRenewedLeases(covered []lock) {
-	if slices.ContainsFunc(covered, func(l lock) bool { return l.renewalPlace() == "" }) {
-		return
+// sourceOf returns the source of one of the part's settings. For a lease, it says where the lock is renewed.
+// --renew applies to all locks, so it does that only if all of them are.
+func (p *part) sourceOf(c candidate) report.Source {
+	source := c.source()
+	isNotRenewed := func(l lock) bool { return l.renewalPlace() == "" }
+	if p.lock != nil && p.view.setsLease(c) && c.in == p.lock.in && !slices.ContainsFunc(p.view.selectedLocks, isNotRenewed) {
+		source.RenewedAt = p.lock.renewalPlace()
 	}
-	for _, l := range covered {
-		lease, hasLease := v.leases[l.key]
-		if !hasLease {
-			continue
-		}
-		source := lease.source()
-		if i := slices.IndexFunc(v.Sources, func(s report.Source) bool { return samePlace(s, source) }); i >= 0 {
-			v.Sources[i].RenewedAt = l.renewalPlace()
-		}
-	}
+	return source
 }
 
 // renewalPlace returns where the code renews a lock, or "".

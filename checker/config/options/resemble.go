@@ -26,9 +26,7 @@ func newLikeness(o specs.Option, all []specs.Option) likeness {
 		l.stems[name] = slices.DeleteFunc(splitWords(name), l.isVague)
 	}
 	for _, other := range all {
-		for _, name := range other.Names() {
-			l.product = append(l.product, splitWords(name)...)
-		}
+		l.product = append(l.product, splitWords(strings.Join(other.Names(), " "))...)
 	}
 	return l
 }
@@ -150,4 +148,22 @@ func (l likeness) paraphrases(words []string, name string, near bool) bool {
 		return false
 	}
 	return near && start == 0 || concernsLock(l.option, tail...)
+}
+
+// findLookalikes returns the settings that resemble an option, each as a candidate of that option.
+func (r *reader) findLookalikes() (all []candidate) {
+	setsFlags := func(o specs.Option) bool { return len(flagsOf(o)) > 0 }
+	likenesses := mapped(filter(r.wanted, setsFlags), func(o specs.Option) likeness { return newLikeness(o, r.wanted) })
+	accounted := r.accounted()
+	for c := range r.candidates {
+		besideOptions := c.Key.Parent != nil && r.parents[c.Key.Parent]
+		for _, l := range likenesses {
+			if !accounted[c.Key] && len(all) < maxCandidates && l.resembles(c, besideOptions) {
+				alike := c
+				alike.match = match{option: &l.option, keys: 1}
+				all = append(all, alike)
+			}
+		}
+	}
+	return all
 }

@@ -2,9 +2,12 @@ package options
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // plantings are files of each format. Each § is a position for a name or a value.
@@ -60,16 +63,17 @@ func everythingSaid(t *testing.T, s scenario) (said string) {
 	for _, d := range settings.Doubts {
 		said += d.Why + d.Fix()
 	}
+	_, judged := s.verdict([]string{s.args})
+	said += judged
 
 	settings, files := s.request([]string{s.args})
-	places, caveats, err := Occurrences(t.Context(), []Reading{{settings, files}}, Folder{Dir: "."})
+	places, caveats, err := Occurrences(t.Context(), []Check{{settings, files}}, Folder{Dir: "."})
+	for i := range places {
+		places[i].HadValue = nil // its address differs
+	}
 	said += fmt.Sprintf("%+v %+v %v", places, caveats, err)
 
-	jobs, err := settings.Jobs(files)
-	said += fmt.Sprint(err, settings.Uses(files))
-	for _, job := range jobs {
-		said += job.Name + job.Files[0].Selector
-	}
+	said += fmt.Sprint(settings.Uses(files))
 	_, err = s.read([]string{s.args + "#missing"})
 	return said + fmt.Sprint(err)
 }
@@ -80,7 +84,7 @@ func TestNoSecretIsPrinted(t *testing.T) {
 			t.Chdir(t.TempDir())
 			parts := strings.Split(p.text, "§")
 			for position := 1; position < len(parts); position++ {
-				for _, address := range plantedAddresses {
+				for _, address := range effort.FewerRows(t, plantedAddresses[position%3:][:3], plantedAddresses) {
 					text := strings.Join(parts[:position], "7") + address + strings.Join(parts[position:], "7")
 					for _, name := range []string{p.name, "beside." + p.name} {
 						if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
@@ -117,22 +121,75 @@ func TestPasswordThatRunsIntoAKeyIsNotPrinted(t *testing.T) {
 	}
 }
 
+// valueSamples have their values between « and ». Any text there may be part of a password.
+var valueSamples = []struct{ product, name, text string }{
+	{"mysql", "a.env", "PASSWORD=«aa;wait_timeout=30s»\nOPTS=\"«-v --wait_timeout=200»\"\nKEY=\"«a\nwait_timeout=9\n»\"\nwait_timeout=«${T:-9}»\n"},
+	{"mysql", "a.properties", "url=«mysql://app@db?wait_timeout=300»\nwait_timeout=«200»\n"},
+	{"mysql", "a.sh", "run «--url=db?wait_timeout=300 wait_timout=${T}» # «b»\n"},
+	{"mysql", "a.json", `{"url": "«db?wait_timeout=300»", "list": ["«--wait_timeout=100»"], "doc": "«wait_timeout: 5\nb: 1»"}`},
+	{"mysql", "a.xml", `<a><p value="«db?wait_timeout=300»"/><wait_timeout>«200»</wait_timeout></a>`},
+	{"mysql", "compose.yaml", "services:\n  db:\n    image: \"«db»\"\n    environment: [\"URL=«db?wait_timeout=300»\"]\n    command: \"«run --wait_timeout 9»\"\n"},
+	{"mysql", "chart.yaml", "{{- if eq .Values.url \"«a»\" }}\nwait_timeout: {{ get \"«wait_timeout»\" }} # «c»\n{{- end }}\n"},
+	{"mysql", "broken.yaml", "a: [\nurl: «db?wait_timeout=300»\n"},
+	{"k8s-lease", "a.yaml", "apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: m\n    args: [\"«--lease-duration=90s»\", \"«--leader-elect-id=a»\"]\n" +
+		"    env: [{name: A, value: \"«retry-period=$(T)»\"}]\n    command:\n    - |\n      run «--renew-deadline=9s»\n      run «--lease-duration=9s»\n"},
+	{"k8s-lease", "kustomization.yaml", "patches:\n- patch: |\n    - op: add\n      path: /a\n      value: \"«--lease-duration=90s»\"\n"},
+	{"mysql", "a.go", "func f() {\n\tif url == \"«a»\" {\n\t\topen(\"«db?wait_timeout=300»\", C{WaitTimeout: get(\"«b»\")}) // «c»\n\t}\n}\n"},
+	{"redis-py", "a.py", "import redis\nr = redis.from_url('«redis://db»')\nr.lock('a', timeout=f('«b»'), token='«c»')\nr.lock('d', 9, fair='«e»')\n"},
+}
+
+// Two different passwords must give the same output and the same pins, so that not even a digest covers one.
+func TestPasswordAtEveryPositionOfAValue(t *testing.T) {
+	r := rand.New(rand.NewPCG(8, 1))
+	password := func() string {
+		letters := []byte("zq")
+		for range 6 {
+			letters = append(letters, byte('a'+r.IntN(26)))
+		}
+		return string(letters)
+	}
+	for _, sample := range valueSamples {
+		t.Run(sample.name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			isInValue := false
+			for i, character := range sample.text {
+				if isInValue && r.IntN(effort.Size(4, 1)) == 0 {
+					form, first, second := pick(r, "%s", "%s", ";%s_", " %s-", "=%s", "%s.", " --%s-"), password(), password()
+					said := func(word string) string {
+						text := strings.NewReplacer("«", "", "»", "").Replace(sample.text[:i] + fmt.Sprintf(form, word) + sample.text[i:])
+						for _, name := range []string{sample.name, "beside." + sample.name} {
+							if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+								t.Fatal(err)
+							}
+						}
+						return everythingSaid(t, one(sample.product, sample.name, text, ""))
+					}
+					if a, b := said(first), said(second); a != b || strings.Contains(a, first) {
+						t.Fatalf("%q before %q:\n%s\n%s", form, sample.text[i:], a, b)
+					}
+				}
+				isInValue = character == '«' || isInValue && character != '»'
+			}
+		})
+	}
+}
+
 func TestKeyAfterAPasswordIsRead(t *testing.T) {
 	checkAll(t,
-		one("mysql", "a.yml", `url: "Password = hunter2-wait_timeout=300"`, "--wait-timeout 5m | a.yml:1: ***-wait_timeout 300"),
+		one("mysql", "a.yml", `url: "Password = hunter2-wait_timeout=300"`, "--wait-timeout 5m"),
 		one("mysql", "a.yml", `url: "Password = 'a;hunter2-wait_timeout=300'"`, "--wait-timeout 5m | !hunter2"),
 		one("mysql", "a.yml", "password: hunter2-wait_timeout=300", "--wait-timeout 5m | !hunter2"),
 		one("mysql", "a.yml", `url: "Password = hunter2-wait_timout=300"`, "a.yml:1: | resembles wait_timeout | !hunter2"),
 		one("mysql", "a.yml", `url: "password=x wait_timeout=300"`, "--wait-timeout 5m | a.yml:1: wait_timeout 300"),
-		one("mysql", "a.yml", `url: "Password = x; db_wait_timeout=300"`, "--wait-timeout 5m | a.yml:1: db_wait_timeout 300"),
-		one("mysql", "a.sh", "env PASSWORD=x DB_WAIT_TIMEOUT=300 run", "--wait-timeout 5m | a.sh:1: DB_WAIT_TIMEOUT 300"),
-		one("mysql", "a.sh", "run --password --db-wait-timeout=300", "--wait-timeout 5m | a.sh:1: db-wait-timeout 300"),
+		one("mysql", "a.yml", `url: "Password = x; db_wait_timeout=300"`, "--wait-timeout 5m"),
+		one("mysql", "a.sh", "env PASSWORD=x DB_WAIT_TIMEOUT=300 run", "--wait-timeout 5m"),
+		one("mysql", "a.sh", "run --password --db-wait-timeout=300", "--wait-timeout 5m"),
 	)
 }
 
 func TestOptionOfAddressIsRead(t *testing.T) {
 	checkAll(t,
-		one("mysql", "a.env", "URL=mysql://app:hunter2@db/app?wait_timeout=300", "--wait-timeout 5m | a.env:1: mysql://***?wait_timeout 300"),
+		one("mysql", "a.env", "URL=mysql://app:hunter2@db/app?wait_timeout=300", "--wait-timeout 5m"),
 		one("mysql", "a.yml", `"pools[mysql://app:hunter2@db].wait_timeout": 300`, "--wait-timeout 5m"),
 	)
 }

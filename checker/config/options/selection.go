@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker/config/configfile"
 	"lockcheck/checker/report/phrase"
@@ -22,7 +23,7 @@ type selector struct {
 
 var lineSelector = regexp.MustCompile(`^L([1-9]\d{0,8})$`)
 
-// selector parses a text once, since a conflict tries many.
+// selector parses a text once.
 func (r *reader) selector(f *file, text string) selector {
 	if _, ok := f.parsed[text]; !ok {
 		f.parsed[text] = r.parseSelector(f, text)
@@ -62,7 +63,10 @@ func (sel selector) matches(s *configfile.Setting) bool {
 type selection struct {
 	selectors map[*file][]selector
 	profiles  []string // that are active; nil if none is selected
-	hasJobs   bool     // the product has options for each job
+	// exclusions holds those of FILE#not:PATH, except the ones that only name a profile, which excludedProfiles has.
+	exclusions       map[*file][]selector
+	excludedProfiles []string
+	hasJobs          bool // the product has options for each job
 	// narrowed says of each role whether the selection has a setting in it. The other roles
 	// are not restricted, so that a job keeps its defaults and its queue.
 	narrowed [roleCount]bool
@@ -81,14 +85,22 @@ func (c candidate) neighbourhood() neighbourhood {
 	return neighbourhood{slotOf(c.Part, c.Address.Parent), c.extra}
 }
 
-func (r *reader) newSelection(texts map[*file][]string) selection {
-	s := selection{selectors: map[*file][]selector{}, hasJobs: slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return o.PerJob != nil })}
+func (r *reader) newSelection() selection {
+	s := selection{selectors: map[*file][]selector{}, exclusions: map[*file][]selector{}}
+	s.hasJobs = slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return o.PerJob != nil })
 	for _, f := range r.files {
-		for _, text := range texts[f] {
+		for _, text := range f.selectors {
 			sel := r.selector(f, text)
 			s.selectors[f] = append(s.selectors[f], sel)
 			if sel.profile != "" {
 				s.profiles = append(s.profiles, sel.profile)
+			}
+		}
+		for _, text := range f.exclusions {
+			if sel := r.selector(f, text); sel.profile != "" && sel.subtree == nil {
+				s.excludedProfiles = append(s.excludedProfiles, sel.profile)
+			} else {
+				s.exclusions[f] = append(s.exclusions[f], sel)
 			}
 		}
 	}
@@ -131,15 +143,14 @@ func (s *selection) matches(l located) bool {
 }
 
 // matchesAny reports whether a selector has a setting in any of the files that it is given for.
-func (s *selection) matchesAny(text string) bool {
-	for f, selectors := range s.selectors {
-		for _, sel := range selectors {
-			for i := 0; i < len(f.Settings) && sel.text == text; i++ {
-				if sel.matches(&f.Settings[i]) {
-					return true
-				}
-			}
-			if sel.text == text && slices.ContainsFunc(f.Locks, func(call *configfile.LockCall) bool { return sel.matches(&call.Setting) }) {
+func matchesAny(selectors map[*file][]selector, text string) bool {
+	for f, own := range selectors {
+		for _, sel := range own {
+			hasCall := func(call *configfile.LockCall) bool { return sel.covers(&call.Setting) }
+			hasCreation := func(creation *configfile.Creation) bool { return sel.covers(&creation.Setting) }
+			hasSetting := func(s configfile.Setting) bool { return sel.covers(&s) }
+			hasInclude := func(include configfile.Include) bool { return sel.covers(&include.Setting) }
+			if sel.text == text && (slices.ContainsFunc(f.Includes, hasInclude) || slices.ContainsFunc(f.Settings, hasSetting) || slices.ContainsFunc(f.Locks, hasCall) || slices.ContainsFunc(f.Creations, hasCreation)) {
 				return true
 			}
 		}
@@ -147,13 +158,27 @@ func (s *selection) matchesAny(text string) bool {
 	return false
 }
 
+// covers is like matches, but also for a line.
+func (sel selector) covers(s *configfile.Setting) bool {
+	return sel.line == s.Line && sel.line > 0 || sel.matches(s)
+}
+
+// excludes reports whether a FILE#not:PATH leaves a setting out.
+func (s *selection) excludes(l located) bool {
+	return slices.ContainsFunc(s.exclusions[l.in], func(sel selector) bool {
+		isInProfile := sel.profile == "" || sel.profile == l.in.profile || slices.Contains(l.Part.Profiles(), sel.profile)
+		return sel.covers(l.Setting) && isInProfile
+	})
+}
+
 func (s *selection) restricts(f *file) bool {
 	return slices.ContainsFunc(s.selectors[f], func(sel selector) bool { return sel.subtree != nil })
 }
 
-// keeps reports whether the subtrees leave a setting in.
+// keeps reports whether the subtrees and exclusions leave a setting in.
 func (s *selection) keeps(c candidate) bool {
-	return !s.restricts(c.in) || !s.narrowed[s.role(c)] || s.matches(c.located) || s.isNeighbour(c)
+	isSelected := !s.restricts(c.in) || !s.narrowed[s.role(c)] || s.matches(c.located) || s.isNeighbour(c)
+	return isSelected && !s.excludes(c.located)
 }
 
 func (s *selection) isNeighbour(c candidate) bool {
@@ -194,7 +219,10 @@ func (s *selection) hasLine(c candidate) bool {
 }
 
 func (r *reader) findAndSelect() error {
-	r.selection = r.newSelection(r.selectorsWith(nil))
+	r.selection = r.newSelection()
+	if name := r.onlyProfile(); name != "" {
+		r.selection.profiles = append(r.selection.profiles, name)
+	}
 	if err := r.find(r.selection.pointsAt); err != nil {
 		return err
 	}
@@ -202,10 +230,19 @@ func (r *reader) findAndSelect() error {
 		return err
 	}
 	r.narrow(&r.selection)
+	return nil
+}
+
+func (r *reader) validateSelectors() error {
 	for _, f := range r.files {
 		for _, sel := range r.selection.selectors[f] {
 			if err := r.validate(f, sel); err != nil {
 				return fmt.Errorf("%s: %w", phrase.Quote(f.name+"#"+sel.text), err)
+			}
+		}
+		for _, sel := range r.selection.exclusions[f] {
+			if !matchesAny(r.selection.exclusions, sel.text) {
+				return fmt.Errorf("%s: %w", phrase.Quote(f.name+"#"+Exclusion+sel.text), r.unknownPath(f))
 			}
 		}
 	}
@@ -223,18 +260,16 @@ func (r *reader) validate(f *file, sel selector) error {
 			return fmt.Errorf("line %d sets no option", sel.line)
 		}
 		return nil
-	case sel.subtree == nil && sel.profile != "", r.selection.matchesAny(sel.text):
+	case sel.subtree == nil && sel.profile != "", matchesAny(r.selection.selectors, sel.text):
 		return nil
 	}
-	var places []string
-	for _, c := range r.named {
-		if place := c.holder(); c.in == f && place != "" && !slices.Contains(places, place) && len(places) < maxChoices {
-			places = append(places, place)
-		}
-	}
+	return r.unknownPath(f)
+}
+
+func (r *reader) unknownPath(f *file) error {
 	hint := ""
-	if places != nil {
-		hint = "; the options are in " + listed(places)
+	if own := filter(r.named, func(c candidate) bool { return c.in == f && c.holder() != "" }); own != nil {
+		hint = "; the options are in " + listed(mapped(atMost(maxChoices, firsts(own, candidate.holder)), candidate.holder))
 	}
 	if r.profiles != nil {
 		hint += "; the profiles are " + listed(r.profiles)
@@ -247,16 +282,15 @@ func (c candidate) holder() string {
 	if names := c.in.outline.PartNames(c.Part); c.Part.Kind != "" && names != nil {
 		return cmp.Or(c.Job, names[0])
 	}
-	return cmp.Or(c.Job, c.Address.Parent.String())
+	return cmp.Or(c.Job, strings.Join(c.plainPath(1), "."))
 }
 
 // distinct returns the first setting with each value, up to one more than is allowed.
-func distinct(all []candidate) (first []candidate) {
-	seen := map[sighting]bool{}
-	for _, c := range all {
-		if !seen[c.sighting()] && len(first) <= maxValues {
-			seen[c.sighting()], first = true, append(first, c)
-		}
-	}
-	return first
+func distinct(all []candidate) []candidate {
+	return atMost(maxValues+1, firsts(all, candidate.sighting))
+}
+
+// selectorsOf returns those that have a setting.
+func (s *selection) selectorsOf(c candidate) []selector {
+	return filter(s.selectors[c.in], func(sel selector) bool { return sel.covers(c.Setting) })
 }

@@ -31,7 +31,7 @@ func (s *Settings) Uses(given []File) (all []Use) {
 	if err != nil {
 		return nil
 	}
-	v, err := r.agreedView()
+	v, err := r.views()
 	if err != nil {
 		return nil
 	}
@@ -41,11 +41,11 @@ func (s *Settings) Uses(given []File) (all []Use) {
 			routes[f] = configfile.Routes(f.text)
 		}
 	}
-	for _, c := range v.kept[:min(len(v.kept), maxValues)] {
-		if !c.isValid() {
+	for _, c := range atMost(maxValues, v.kept) {
+		if !c.isValid() || c.isExtension() {
 			continue
 		}
-		u := Use{Source: c.source(), Key: strings.Join(c.Key.Path(max(1, c.keys)), "."), At: report.Place{File: c.in.name, Line: c.Line}}
+		u := Use{Source: c.source(), Key: c.shownKey(), At: report.Place{File: c.in.name, Line: c.Line}}
 		if c.definition.Setting != nil || c.Expression != nil && c.Expression.Name != "" {
 			v.shareDefinition(c, &u)
 		} else {
@@ -73,6 +73,9 @@ func (v *view) shareDefinition(c candidate, u *Use) {
 		return
 	}
 	u.Shared = name
+	if c.Key.IsCut() { // so is the variable's name in its value
+		u.Shared = u.Source.Key
+	}
 	line := lineOf(c.in.text, c.Line)
 	found := references.FindAllStringIndex(line, -1)
 	isDefinitionLine := c.Line == u.Source.Line && c.in.name == u.Source.File
@@ -117,7 +120,7 @@ func (v *view) shareAnchor(c candidate, routes []configfile.Route, u *Use) {
 	own := routes[i]
 	routes = slices.DeleteFunc(slices.Clone(routes), func(r configfile.Route) bool { return r.Scalar != own.Scalar })
 	checked := map[int]bool{}
-	for _, d := range v.kept[:min(len(v.kept), maxValues)] {
+	for _, d := range atMost(maxValues, v.kept) {
 		if j := configfile.RouteOf(routes, d.Setting); j >= 0 && d.in == c.in && d.option == c.option {
 			checked[j] = true
 		}

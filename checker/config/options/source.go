@@ -53,11 +53,7 @@ func Blame(sources []report.Source, flag string, err error) *report.SourceError 
 	}
 	var blamed []report.Source
 	for _, flag := range append(flags, flag) {
-		for _, s := range sources {
-			if s.Flags[flag] != "" && !slices.ContainsFunc(blamed, func(b report.Source) bool { return samePlace(b, s) }) {
-				blamed = append(blamed, s)
-			}
-		}
+		blamed = withSource(blamed, filter(sources, func(s report.Source) bool { return s.Flags[flag] != "" })...)
 	}
 	if blamed == nil {
 		return nil
@@ -71,20 +67,15 @@ func Blame(sources []report.Source, flag string, err error) *report.SourceError 
 	return &report.SourceError{Sources: blamed, Err: fmt.Errorf("%s:%d: %s %s: %w", s.File, s.Line, phrase.Quote(s.Key), s.Value, err)}
 }
 
-func samePlace(a, b report.Source) bool {
-	return a.File == b.File && a.Line == b.Line && a.Column == b.Column && a.Option == b.Option
-}
-
-func (s *Settings) addSource(source report.Source) {
-	if !slices.ContainsFunc(s.Sources, func(old report.Source) bool { return samePlace(old, source) }) {
-		s.Sources = append(s.Sources, source)
-	}
+// withSource adds the sources whose places a list does not have yet.
+func withSource(all []report.Source, more ...report.Source) []report.Source {
+	return firsts(slices.Concat(all, more), func(s report.Source) [4]any { return [4]any{s.File, s.Line, s.Column, s.Option} })
 }
 
 // source returns the place to edit in order to change the value. For a constant or a
 // variable, that is its definition.
 func (c candidate) source() report.Source {
-	s := report.Source{File: c.in.name, Line: c.Line, Key: strings.Join(c.Key.Path(max(1, c.keys)), "."), Path: c.Address.String(), Job: c.Job}
+	s := report.Source{File: c.in.name, Line: c.Line, Key: c.shownKey(), Path: c.in.shownPath(c.Setting), Job: c.Job}
 	if c.option == nil {
 		return s
 	}
@@ -106,8 +97,8 @@ func (c candidate) source() report.Source {
 		in, e = d.in, nil
 		s.File = d.in.name
 		s.Line = d.Line
-		s.Key = d.Key.Name
-		s.Path = d.Address.String()
+		s.Key = candidate{located: d}.shownKey()
+		s.Path = d.in.shownPath(d.Setting)
 	} else if e != nil {
 		s.Line = e.Line
 		s.Text = e.Text
@@ -122,7 +113,7 @@ func (c candidate) source() report.Source {
 	if hasOffset && s.Text != "" && strings.HasPrefix(in.text[min(e.Offset, len(in.text)):], s.Text) {
 		s.Line, s.Column = position(in.text[:e.Offset])
 	} else {
-		s.Line, s.Column = locate(in.text, s.Line, s.Key, s.Text)
+		s.Line, s.Column = locate(in.text, s.Line, strings.TrimPrefix(s.Key, concealed), s.Text)
 	}
 	if value, err := time.ParseDuration(c.duration()); err == nil {
 		s.Notation = notation(s.Text, s.Unit, value, e)

@@ -90,9 +90,7 @@ func TestErrorsHavePlaces(t *testing.T) {
 	for _, s := range []scenario{
 		one("k8s-lease", "a.yml#e", "e:\n  leaseDuration: hunter2", "a.yml:2:3 leaseDuration "),
 		one("k8s-lease", "a.yml", "\nleaseDuraton: 9s", "a.yml:2:1 leaseDuraton "),
-		one("k8s-lease", "a.yml", components, "a.yml:4:29 leaseDuration 30s"),
 		two("k8s-lease", ".yml", service("environment: [LEASE_DURATION=60s]"), service("environment: [LEASE_DURATION]"), "b.yml:3:19 LEASE_DURATION "),
-		one("redisson", "a.yml", profiles, "a.yml:4:22 lockWatchdogTimeout 600000"),
 	} {
 		_, err := s.read(strings.Fields(s.args))
 		e, ok := errors.AsType[*report.SourceError](err)

@@ -1,12 +1,9 @@
 package options
 
 import (
-	"math"
-	"math/big"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"lockcheck/checker/config/configfile"
 	"lockcheck/model/textfile"
@@ -41,141 +38,77 @@ func findModule(importer, module string) string {
 	return ""
 }
 
-// globalsOf returns the top-level assignments that give a setting its value: its own, or those of its constants.
-func (c candidate) globalsOf() (all []*configfile.Setting) {
-	for i := range c.in.Settings {
-		s := &c.in.Settings[i]
-		holdsIt := c.Key.Within(s.Key) && (s.Binding != configfile.Undeclared || s.Kind == configfile.Collection)
-		if (holdsIt || slices.Contains(c.uses(), s.Key)) && len(s.Address.Names()) == 1 {
-			all = append(all, s)
-		}
+// globalOf returns the name of the global that holds a setting of a module, or "".
+func globalOf(s *configfile.Setting) string {
+	if names := s.Address.Names(); len(names) == 1 || len(names) > 1 && s.Object == names[0] {
+		return names[0]
 	}
-	return all
+	return ""
 }
 
-// firstReplaceable returns the first line of a script or module whose value a file that it then loads can replace.
-func (v *view) firstReplaceable(f *file) int {
-	first := math.MaxInt
-	for _, c := range v.valuesIn(f) {
-		switch {
-		case f.Code:
-			for _, global := range c.globalsOf() {
-				first = min(first, global.Line)
+// keepImported reduces a module to the globals that an import binds, and that the importer does not assign later.
+func (f *file) keepImported(ref reference) {
+	isAssignedLater := map[string]bool{"": true}
+	for _, s := range ref.from.in.Settings {
+		if len(s.Address.Names()) == 1 && s.Line > ref.from.Line && s.Binding != configfile.Undeclared && ref.from.in.conditionsAt(s.Line) == "" {
+			isAssignedLater[s.Address.Name] = true
+		}
+	}
+	f.Locks, f.Creations, f.Uncovered = nil, nil, nil
+	f.Settings = slices.DeleteFunc(f.Settings, func(s configfile.Setting) bool {
+		return isAssignedLater[globalOf(&s)] || ref.names != nil && !slices.Contains(ref.names, globalOf(&s))
+	})
+}
+
+// importedGlobals returns the settings of the modules that a file imports, directly or not, by their address.
+func (r *reader) importedGlobals(f *file) map[string][]located {
+	if f.imported != nil {
+		return f.imported
+	}
+	f.imported = map[string][]located{}
+	for queue, i := []*file{f}, 0; i < len(queue); i++ {
+		for _, ref := range queue[i].includes() {
+			if module := r.loadedBy(ref, ref.find()); ref.kind == starImport && module != nil {
+				queue = appendNew(queue, module)
 			}
-		case c.Variable != "":
-			return 0
-		default:
-			first = min(first, c.Line)
+		}
+		for s := range settingsIn(queue[max(i, 1) : i+1]) {
+			if id := s.Address.String(); globalOf(s.Setting) != "" && len(f.imported[id]) <= maxValues {
+				f.imported[id] = append(f.imported[id], s)
+			}
 		}
 	}
-	return first
+	return f.imported
 }
 
-// valuesIn returns the settings of a file that the result is about, or that another lock has.
-func (v *view) valuesIn(f *file) []candidate {
-	all := slices.Clone(v.kept)
-	for _, l := range v.selectedLocks {
-		if v.otherLeases[l.key] {
-			all = append(all, v.leases[l.key])
-		}
+// imported returns a setting of code once for each value that a module gives its global or constant. That value is
+// unknown if the code calculates with it.
+func (r *reader) imported(c candidate) (all []candidate) {
+	if !c.in.Code || len(r.importedGlobals(c.in)) == 0 {
+		return nil
 	}
-	all = slices.DeleteFunc(v.inForce(all), func(c candidate) bool { return c.in != f })
-	return all[:min(len(all), maxValues)]
-}
-
-// imported returns the values that the options get from a module, at their places there.
-func (v *view) imported(directive candidate, module *reader) (all []candidate) {
-	own := v.valuesIn(directive.in)
-	for _, c := range own {
-		all = append(all, c.replacedBy(module.files[0], directive.Line)...)
-	}
-	for _, c := range module.named {
-		isSet := slices.ContainsFunc(v.kept, func(d candidate) bool { return subjectOf(d) == subjectOf(c) })
-		if isGlobal := len(c.Address.Names()) == 1; isGlobal && !isSet && v.selectedLocks == nil {
-			all = append(all, c)
-		}
-	}
-	return all
-}
-
-// replacedBy returns the values that a setting gets if a module replaces the globals above a line.
-func (c candidate) replacedBy(module *file, line int) (all []candidate) {
-	replaced := 0
-	for _, global := range c.globalsOf() {
-		others := module.settingsNamed(global.Address)
-		if global.Line > line || others == nil {
+	lastImport := c.in.Includes[len(c.in.Includes)-1].Line
+	for _, global := range c.in.Settings {
+		holdsIt := c.Key.Within(global.Key) && (global.Binding != configfile.Undeclared || global.Kind == configfile.Collection)
+		if global.Line > lastImport {
+			break
+		} else if !holdsIt && !slices.Contains(c.uses(), global.Key) || len(global.Address.Names()) != 1 {
 			continue
 		}
-		replaced++
 
-		old := global
-		if global.Kind == configfile.Collection {
-			old = c.Setting
-			if inside := module.settingsNamed(c.Address); inside != nil {
-				others = inside
-			}
+		others := c.in.imported[global.Address.String()]
+		if inside := c.in.imported[c.Address.String()]; holdsIt && inside != nil {
+			others, global = inside, *c.Setting
 		}
 		for _, other := range others {
-			s := *other
-			s.Value = scaled(c.Value, old.Value, other.Value)
-			// A sum, or a product of two replaced constants, is in proportion to neither.
-			isProportional := c.Value == old.Value || c.Expression != nil && !strings.ContainsAny(c.Expression.Text, "+-")
-			if s.Value == "" || !isProportional || replaced > 1 {
+			s, changed := *c.Setting, c
+			s.Kind, s.Value = other.Kind, other.Value
+			if c.Value != global.Value || other.Kind != configfile.Literal || other.Null {
 				s.Kind, s.Value = configfile.Computed, ""
 			}
-			changed := c
-			changed.located, changed.keys, changed.replacesGlobal = located{&s, module}, 1, true
+			changed.Setting, changed.definition = &s, other
 			all = append(all, changed)
 		}
 	}
 	return all
-}
-
-// settingsNamed returns those with the same address as another file's.
-func (f *file) settingsNamed(address *configfile.Key) (all []*configfile.Setting) {
-	for i := range f.Settings {
-		if s := &f.Settings[i]; s.Address.Name == address.Name && s.Address.String() == address.String() && len(all) < maxChoices {
-			all = append(all, s)
-		}
-	}
-	return all
-}
-
-// scaled returns a value in proportion to a constant that changes from one text to another, or "".
-func scaled(value, from, to string) string {
-	if value == from {
-		return to
-	}
-	number, unit := splitUnit(value)
-	before, after := amountOf(from), amountOf(to)
-	if number == nil || before == nil || after == nil || before.Sign() == 0 || isNumber(from) != isNumber(to) {
-		return ""
-	}
-	number.Mul(number, after.Quo(after, before))
-	digits, isExact := number.FloatPrec()
-	if !isExact {
-		return ""
-	}
-	return number.FloatString(digits) + unit
-}
-
-func splitUnit(value string) (number *big.Rat, unit string) {
-	digits := strings.TrimRight(value, "dhmnsu")
-	if !isNumber(digits) {
-		return nil, ""
-	}
-	number, _ = new(big.Rat).SetString(digits)
-	return number, value[len(digits):]
-}
-
-// amountOf returns a number, the nanoseconds of a duration, or nil.
-func amountOf(text string) *big.Rat {
-	if d, err := time.ParseDuration(text); err == nil {
-		return big.NewRat(int64(d), 1)
-	}
-	number, unit := splitUnit(text)
-	if unit != "" {
-		return nil
-	}
-	return number
 }

@@ -6,28 +6,11 @@ import (
 	"strings"
 
 	"lockcheck/checker/config/configfile"
-	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
 
-// Of source code, only the settings are read. This file says so. It also refuses a call that is surely
-// not the modelled lock, and finds the doubts about calls and features that the model does not cover.
-
-// noteUncheckedCode adds the caveat that every result about source code has.
-func (r *reader) noteUncheckedCode() {
-	var names []string
-	for _, f := range r.files {
-		if f.Code {
-			names = appendNew(names, f.name)
-		}
-	}
-	if names == nil {
-		return
-	}
-	clause := "you use the lock correctly: only the listed settings were read from " + phrase.And(names) + ", and the code is not checked"
-	r.Caveats = append(r.Caveats, specs.Caveat{Kind: string(report.CaveatCode), Text: "This assumes that " + clause + ".", Brief: clause})
-}
+// Of source code, only the settings are read. This file refuses a call that is surely not the
+// modelled lock, and finds the doubts about calls and features that the model does not cover.
 
 // rejectOtherLocks refuses a call that is surely not the modelled lock. No flag can change that, so
 // its errors name none, and it has to precede those that do.
@@ -52,8 +35,8 @@ func (l lock) ignoredOptions() string {
 // doubtCalls adds the doubts about what the selected calls mean. A flag for the lease settles them.
 func (v *view) doubtCalls() {
 	for _, l := range v.selectedLocks {
-		if len(v.Doubts) > maxValues || v.isGiven(*l.option) {
-			return
+		if len(v.Doubts) > maxValues || v.flagAnswersFor(l) {
+			continue
 		}
 		if l.Misuse == configfile.MaybeIgnoredOptions {
 			d := v.pinnable(l.call(), l.ignoredOptions())
@@ -64,7 +47,7 @@ func (v *view) doubtCalls() {
 		if l.Ambiguous && !v.unread[l.Key] {
 			v.doubtReading(l)
 		}
-		for _, renewal := range l.Renewals[:min(len(l.Renewals), maxChoices)] {
+		for _, renewal := range atMost(maxChoices, l.Renewals) {
 			v.doubtRenewal(l, lock{LockCall: renewal, in: l.in, option: l.option})
 		}
 	}
@@ -80,8 +63,7 @@ func (v *view) doubtReading(l lock) {
 	d.Answer = "if not, give its lease with " + v.flagFor(l, l.option.Name)
 	d.Affects, d.Remedy = affects, other.Remedy
 	if other.Missing == specs.LibraryDefault {
-		d.Flags = v.flagsWithout(l.option)
-		d.Answer = "if so, give that with --" + l.Spec.DefaultOption + ", and " + d.Answer
+		d.Flags = v.flagsWithDefault(l.option)
 	}
 	v.addDoubt(d)
 }
@@ -117,9 +99,10 @@ func (v *view) doubtUnmodelled() {
 
 	doubts := map[*specs.Uncovered]int{}
 	for _, f := range v.files {
-		isUnselected := v.unselectedHolders(f)
+		hasSelected, hasUnselected := holdersIn(f, v.selectedLocks), holdersIn(f, v.unselectedLocks)
 		for _, use := range slices.Concat(f.Uncovered, v.uncoveredKeys(f)) {
-			if use.IsOf(v.product) && !isUnselected[use.Holder] && doubts[use.Uncovered] < maxValues {
+			isLeftOut := hasUnselected[use.Holder] && !hasSelected[use.Holder] || v.selection.excludes(located{&use.Setting, f})
+			if use.IsOf(v.product) && !isLeftOut && doubts[use.Uncovered] < maxValues {
 				before := len(v.Doubts)
 				v.addDoubt(v.featureDoubt(candidate{located: located{&use.Setting, f}}, use.Uncovered, use.Holder))
 				doubts[use.Uncovered] += len(v.Doubts) - before
@@ -129,59 +112,38 @@ func (v *view) doubtUnmodelled() {
 }
 
 // uncoveredKeys returns the keys of a configuration file that name a feature beyond the model. Other software
-// has such names too, so a key counts only in the place of a checked option, as lock.retryInterval
+// has most such names too, so they count only in the place of a checked option, as lock.retryInterval
 // does beside lock.lockTimeout.
 func (v *view) uncoveredKeys(f *file) (uses []configfile.UncoveredUse) {
-	if f.Code {
-		return nil
-	}
-	features := map[string]*specs.Uncovered{} // by the key that each would have
+	prefixes := map[string]bool{}
 	for _, c := range v.kept {
-		prefix, endsInName := strings.CutSuffix(Fold(c.Key.String()), Fold(c.option.Name))
-		for _, feature := range specs.AllUncovered() {
-			if !endsInName || !feature.IsOf(v.product) {
-				continue
-			}
-			for _, name := range feature.Names {
-				features[prefix+Fold(name)] = feature
-			}
+		if prefix, endsInName := strings.CutSuffix(Fold(c.Key.String()), Fold(c.option.Name)); endsInName {
+			prefixes[prefix] = true
 		}
 	}
-	if len(features) == 0 {
-		return nil
-	}
-
-	for _, s := range f.Settings {
-		feature := features[Fold(s.Key.String())]
-		if feature == nil {
-			continue
-		}
-		isDefault := slices.Contains(feature.Defaults, s.Value) || configfile.IsNumberAmong(s.Value, feature.Defaults)
-		if !isDefault {
-			uses = append(uses, configfile.UncoveredUse{Uncovered: feature, Setting: s})
+	for _, feature := range specs.AllUncovered() {
+		for i := 0; i < len(f.Settings) && !f.Code && feature.IsOf(v.product); i++ {
+			s := &f.Settings[i]
+			hasName := func(name string) bool {
+				prefix, endsInName := strings.CutSuffix(Fold(s.Key.String()), Fold(name))
+				return endsInName && (prefixes[prefix] || feature.OfServer && s.Kind < configfile.Collection)
+			}
+			isDefault := slices.Contains(feature.Defaults, strings.ToLower(s.Value)) || configfile.IsNumberAmong(s.Value, feature.Defaults)
+			if !isDefault && slices.ContainsFunc(feature.Names, hasName) {
+				uses = append(uses, configfile.UncoveredUse{Uncovered: feature, Setting: *s})
+			}
 		}
 	}
 	return uses
 }
 
-// unselectedHolders returns the functions of a file that have locks, none of which is selected.
-func (v *view) unselectedHolders(f *file) map[string]bool {
-	holders := map[string]bool{}
-	for _, l := range v.unselectedLocks {
-		if l.in == f && l.Holder != "" {
-			holders[l.Holder] = true
-		}
-	}
-	for _, l := range v.selectedLocks {
-		if l.in == f {
-			delete(holders, l.Holder)
-		}
-	}
-	return holders
+// holdersIn returns the functions of a file that have some locks.
+func holdersIn(f *file, locks []lock) map[string]bool {
+	return setOf(filter(locks, func(l lock) bool { return l.in == f && l.Holder != "" }), func(l lock) string { return l.Holder })
 }
 
 func (v *view) featureDoubt(at candidate, feature *specs.Uncovered, holder string) Doubt {
-	d := v.pinnable(at, at.Key.Name+" "+feature.Does)
+	d := v.pinnable(at, at.featureName(feature)+" "+feature.Does)
 	d.Affects, d.Feature, d.Remedy = feature.Affects, feature, feature.Advice
 	switch {
 	case feature.Value != "":
@@ -189,20 +151,15 @@ func (v *view) featureDoubt(at candidate, feature *specs.Uncovered, holder strin
 	case feature.Flag != "":
 		d.Answer = "give yours with --" + feature.Flag
 	default:
-		d.Answer = v.leavingOut(at, holder)
+		v.offerToLeaveOut(&d, at, holder)
 	}
 	return d
 }
 
-// selectingBeside returns the files that select a lock outside the function of a feature, or nil.
-func (v *view) selectingBeside(feature candidate, holder string) []string {
-	locks := slices.DeleteFunc(slices.Clone(v.selectedLocks), func(l lock) bool { return l.in != feature.in })
-	i := slices.IndexFunc(locks, func(l lock) bool { return l.Holder != holder && v.standsAlone(l) })
-	if i < 0 || !slices.ContainsFunc(locks, func(l lock) bool { return l.Holder == holder }) {
-		return nil
+// featureName returns the name of a feature as the file writes it, unless that may hold a secret.
+func (c candidate) featureName(feature *specs.Uncovered) string {
+	if c.Key.IsCut() && feature.Names != nil {
+		return feature.Names[0]
 	}
-	if text := v.selectorFor(locks[i].call(), append(v.rivalsOf(locks[i]), feature), false); text != "" {
-		return v.arguments(map[*file][]string{feature.in: {text}})
-	}
-	return nil
+	return c.Key.Name
 }

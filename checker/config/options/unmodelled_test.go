@@ -53,7 +53,7 @@ var keyedCalls = []scenario{
 	nodeRedlock("redlock.acquire([`job:${id}`], 9000)", "--ttl 9000ms | its key is job:*"),
 	laravel(`Cache::lock("job:$id:" . $part, 9, 'hunter2');`, "?a.php:1: owner | its key is job:*:*"),
 	redisPy("from redis.lock import Lock\nLock(r, 'job', 9)", "--ttl 9s | its key is job"),
-	redisPy("r.lock('a', 5)\nr.lock('b', 9)", "?a.py:2: this lock has a lease of 9s (key b) | its key is a"),
+	redisPy("r.lock('a', 5)\nr.lock('b', 9)", "--ttl 5s / --ttl 9s | its key is a | its key is b"),
 }
 
 const (
@@ -186,6 +186,10 @@ var uncoveredUses = []scenario{
 	one("redis-semaphore", "a.yaml", "lock:\n  lockTimeout: 9000\n  retryInterval: 8000", "a.yaml:3: retryInterval"),
 	one("redis-semaphore", "a.env", "JOB_LOCK_TIMEOUT=9000\nJOB_RETRY_INTERVAL=8000", "a.env:2: JOB_RETRY_INTERVAL"),
 	one("kazoo", "a.py", "zk.ReadLock(path)", "a.py:1: ReadLock"),
+	one("redlock-rb", "a.rb", "Redlock::Client.new(urls, redis_timeout: 2)", "a.rb:1: redis_timeout"),
+	one("pg-advisory", "a.conf", "tcp_keepalives_idle = 9\nsynchronous_commit = off", "a.conf:2: synchronous_commit lets a restart"),
+	one("pg-advisory", "a.yaml", "tcp_keepalives_idle: 9\ndb: {args: [-c, synchronous_commit=local]}", "a.yaml:2: synchronous_commit lets a commit"),
+	one("mysql", "a.cnf", "wait_timeout = 9\ninnodb_flush_log_at_trx_commit = 2", "a.cnf:2: innodb_flush_log_at_trx_commit"),
 }
 
 func TestUncoveredNames(t *testing.T) {
@@ -212,6 +216,7 @@ func TestUncoveredNames(t *testing.T) {
 		one("redis-semaphore", "a.yaml", "lock: {lockTimeout: 9000}\nhttp: {retryInterval: 8000}", "another library's"),
 		redisson("// getFairLock(a)\nlog(\"getFairLock(a)\");", "no code"),
 		redisson("f(redsync.WithRetryDelay(d));", "another product's"),
+		one("pg-advisory", "a.conf", "tcp_keepalives_idle = 9\nsynchronous_commit = ON", "at its default"),
 		one("redisson", "A.java#plain", fairAndPlain, "not selected"),
 	} {
 		if doubts := s.readGiven(t).Doubts; slices.ContainsFunc(doubts, func(d Doubt) bool { return d.Feature != nil }) {
@@ -229,4 +234,30 @@ func TestOnlyCodeIsCalledUnchecked(t *testing.T) {
 			t.Errorf("%s: got %v, %v", args, notes, err)
 		}
 	}
+}
+
+func TestLockThatEndsWithItsObject(t *testing.T) {
+	const lost, kept = "--ttl 30s | doubt: a.php:3: createLock gives a lock that is released at once", "--ttl 30s" + noDoubt
+	symfony := func(body, want string) scenario {
+		return one("symfony", "a.php", "<?php\nfunction run(LockFactory $f) {\n    "+strings.ReplaceAll(body, "\n", "\n    ")+"\n}", want)
+	}
+	checkAll(t,
+		symfony("if ($f->createLock('a', 30)->acquire()) { work(); }", lost),
+		symfony("$isHeld = $f->createLock('a', 30, true)->acquire();", lost),
+		symfony("$l = $f->createLock('a', 30);\nreturn $l->acquire();", lost),
+
+		symfony("$f->createLock('a', 30, false)->acquire();", kept),
+		symfony("$f->createLock('a', 30, autoRelease: false)->acquire();", kept),
+		symfony("$l = $f->createLock('a', 30);\nif ($l->acquire()) { work(); }", kept),
+		symfony("$this->l = $f->createLock('a', 30);\nreturn $this->l->acquire();", kept),
+		symfony("return $f->createLock('a', 30);", kept),
+	)
+}
+
+func TestOlderNamesOfExtendOnlyIfLocked(t *testing.T) {
+	checkAll(t,
+		one("redlock-rb", "a.rb", "m.lock('a', 9000, extend: held, extend_life: true)", "? | doubt: a.rb:1: extend_life has no effect"),
+		one("redlock-rb", "a.rb", "m.lock('a', 9000, extend: held, extend_only_if_life: true)", "? | doubt: a.rb:1: extend_only_if_life has no effect"),
+		one("redlock-rb", "a.rb", "m.lock('a', 9000, extend: held, extend_life: true, extend_only_if_locked: true)", "--ttl 9s"+noDoubt),
+	)
 }

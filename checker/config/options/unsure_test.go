@@ -11,10 +11,10 @@ func TestAlternativesOfDoubtfulValues(t *testing.T) {
 		return one("bullmq", "a.rs", text, "?a.rs: lockcheck does not know Rust"+want)
 	}
 	checkAll(t,
-		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s, retryPeriod: 4s}", "?a.yml:2: | alternatives: --retry-period 4s."),
-		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s, retryPeriod: 4s}\ncron: {retryPeriod: 4s}", "?a.yml:2: | alternatives: --retry-period 4s."),
-		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s}", "?a.yml:1: | alternatives: --lease-duration 70s; --retry-period 4s."),
-		one("pg-advisory", "a.yml", "a: {tcp_keepalives_idle: 5}\nb: {tcp_keepalives_idle: 5, idle_session_timeout: 9000}", "? | alternatives: --tcp-keepalives-idle 5s."),
+		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s, retryPeriod: 4s}", "--retry-period 4s / --lease-duration 70s --retry-period 4s"),
+		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s, retryPeriod: 4s}\ncron: {retryPeriod: 4s}", "--retry-period 4s / --lease-duration 70s --retry-period 4s"),
+		one(k8s, "a.yml", "api: {retryPeriod: 4s}\nweb: {leaseDuration: 70s}", "--retry-period 4s / --lease-duration 70s / --lease-duration 70s --retry-period 4s"),
+		one("pg-advisory", "a.yml", "a: {tcp_keepalives_idle: 5}\nb: {tcp_keepalives_idle: 5, idle_session_timeout: 9000}", "--tcp-keepalives-idle 5s / --idle-session ends --tcp-keepalives-idle 5s --wait-timeout 9s"),
 		two(k8s, ".yml", base, patch, "?b.yml:1: | alternatives: unknown."),
 		two(k8s, ".yml", base, patch, "--lease-duration 9s"+none).with("--lease-duration=9s"),
 		two(k8s, ".yml", base, "patchesStrategicMerge:\n- |\n  spec: {template: {spec: {containers: [{name: m, args: []}]}}}\n", "?b.yml: | alternatives: unknown."),
@@ -40,12 +40,12 @@ func TestFlagsForSeveralLocks(t *testing.T) {
 		watched = "--lockWatchdogTimeout=9000"
 	)
 	checkAll(t,
-		redisPy("r.lock('a', 9)\napp_lock('b', timeout=2)", "--ttl 7s | !caveat"+none).with("--ttl=7s"),
+		redisPy("r.lock('a', 9)\napp_lock('b', timeout=2)", "a.py:1: | would replace both").with("--ttl=7s"),
 		redisPy(pythonClient+"r.lock('a')", "?a.py:3: this lock never expires | --ttl 7s;"+none).with("--ttl=7s"),
-		redisson(mixed, "?A.java:3: | \n--ttl 9s; | alternatives: --renewal off --ttl 600s instead.").with(watched),
-		redisson(mixed+"l.lock(f(), SECONDS);", "?A.java:3: | A.java:5: this lock has a lease that lockcheck cannot compute | 600s instead; unknown.").with(watched),
-		redisson("RLock l;\nl.lock(600, SECONDS);", "?A.java:3: | \n--ttl 9s; | 600s instead.").with(watched),
+		redisson(mixed, "--ttl 9s / --renewal off --ttl 600s").with(watched),
+		redisson(mixed+"l.lock(f(), SECONDS);", "?A.java:5: this lock has a lease that lockcheck cannot compute | \n--ttl 9s / --renewal off --ttl 600s;").with(watched),
+		redisson("RLock l;\nl.lock(600, SECONDS);", "?a lock without a lease gets --lockWatchdogTimeout 9000 | \n--renewal off --ttl 600s;").with(watched),
 		redisson("RLock l;\nl.lock(-1, SECONDS);", "--ttl 9s | !caveat"+none).with(watched),
-		redisson("RLock l;\nl.lock();\nwithLock(leaseTime = \"2s\");", "?A.java:4: | \n--ttl 9s; | alternatives: --renewal off --ttl 2s.").with(watched),
+		redisson("RLock l;\nl.lock();\nwithLock(leaseTime = \"2s\");", "--renewal off --ttl 2s / --ttl 9s").with(watched),
 	)
 }

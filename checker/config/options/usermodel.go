@@ -70,12 +70,9 @@ func (v Vocabulary) roleName(flag string) []string {
 // model without being one. Nothing says what the user's application calls the durations that
 // were not found, so it may be any of them.
 func (r *reader) reportOtherDurations(v *view, unset []specs.Option) error {
-	var open []string
-	for _, o := range unset {
-		if role := r.roles[o.Flag]; slices.Contains(r.Durations, o.Flag) && role != "max-pause" && role != "max-delay" {
-			open = append(open, o.Flag)
-		}
-	}
+	open := filter(mapped(unset, func(o specs.Option) string { return o.Flag }), func(flag string) bool {
+		return slices.Contains(r.Durations, flag) && r.roles[flag] != "max-pause" && r.roles[flag] != "max-delay"
+	})
 	if !r.usersModel || open == nil {
 		return nil
 	}
@@ -87,7 +84,8 @@ func (r *reader) reportOtherDurations(v *view, unset []specs.Option) error {
 		if !isUnreadNeighbour || !v.includes(c) || !isLengthOfTime(c) {
 			continue
 		}
-		place := c.place() + ": " + phrase.Quote(c.Key.Name)
+		c.keys = 1
+		place := c.place() + ": " + c.keyName()
 		if vital >= 0 && c.Key.Parent != nil { // the top level of a file has the settings of other software too
 			return c.errorf("%s is not a setting of the model, but may be meant as %s; give the value, even if it is the default, with --%[2]s", place, open[vital])
 		}

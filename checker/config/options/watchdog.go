@@ -77,13 +77,8 @@ func (v *view) readRetries() {
 	}
 
 	flags := v.retryFlags(count.sure.value, sleep)
-	var origins []string
-	for _, r := range settings {
-		if r.sure.isInFile() {
-			origins = append(origins, r.sure.origin())
-		}
-	}
-	if origins != nil {
+	inFiles := filter(mapped(settings, func(r worstCase) number { return r.sure }), number.isInFile)
+	if origins := mapped(inFiles, number.origin); origins != nil {
 		maps.Copy(v.implied, v.notGiven(flags))
 		v.addEcho(phrase.And(origins) + ", so the check has " + phrase.Flags(flags))
 	}
@@ -91,7 +86,7 @@ func (v *view) readRetries() {
 	worst := v.retryFlags(count.possible.value, longestSleep)
 	if i := slices.IndexFunc(settings, worstCase.isOpen); i >= 0 && !sameFlags(worst, flags) {
 		at := settings[i].possible.at
-		cause := at.Key.Name
+		cause := settings[i].possible.name
 		if settings[i].possible.isHidden() {
 			cause = hiddenOptions(at)
 		}

@@ -18,12 +18,13 @@ import (
 type number struct {
 	value     float64
 	at        candidate
-	isUnknown bool // value is the worst that it can be
+	name      string // of the setting
+	isUnknown bool   // value is the worst that it can be
 }
 
 func (n number) isInFile() bool { return n.at.Setting != nil }
 
-func (n number) origin() string { return n.at.place() + ": " + n.at.Key.Name + " " + n.at.Value }
+func (n number) origin() string { return n.at.place() + ": " + n.name + " " + n.at.Value }
 
 // isHidden reports whether the number is among a client's options that the file does not show.
 func (n number) isHidden() bool { return n.isInFile() && n.at.Kind == configfile.Call }
@@ -70,6 +71,7 @@ func (v *view) numbersOf(setting specs.NumberSetting, worse direction) (ofClient
 			continue
 		}
 		n := numberOf(c, worse)
+		n.name, v.readFiles[c.in] = setting.Name, true
 		isOfClient := strings.Contains(Fold(c.Key.String()), Fold(v.watchdog.Client))
 		isLocalVariable := c.in.Code && len(c.Key.Names()) == 1
 		switch call, isInCall := v.callWith(c); {
@@ -103,8 +105,7 @@ func (v *view) hiddenNumbers(shown []number, worse direction) (hidden []number) 
 // isNumberInEffect ignores the selection, because a client's settings stand apart from its locks.
 func (v *view) isNumberInEffect(c candidate) bool {
 	hasValue := c.Kind != configfile.Collection && c.Kind != configfile.Mention && c.Kind != configfile.Call && !c.Null && !c.Empty
-	inEffect := func(w *view) bool { return w.inEffect(c.located) }
-	return hasValue && (inEffect(v) || slices.ContainsFunc(v.others, inEffect))
+	return hasValue && slices.ContainsFunc(v.all(), func(w *view) bool { return w.inEffect(c.located) })
 }
 
 func numberOf(c candidate, worse direction) number {
@@ -131,9 +132,11 @@ func (v *view) callWith(c candidate) (call *configfile.LockCall, found bool) {
 
 // clients counts the places at which the code creates one.
 func (v *view) clients() (n int) {
-	for c := range v.candidates {
-		if c.in.Code && c.Kind == configfile.Computed && c.Key.Name == v.watchdog.Client {
-			n++
+	for _, f := range v.files {
+		for _, creation := range f.Creations {
+			if strings.HasSuffix(creation.Key.Name, v.watchdog.Client) {
+				n++
+			}
 		}
 	}
 	return n

@@ -6,12 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/config/options"
 	"lockcheck/checker/plan"
 	"lockcheck/model/textfile"
 )
-
-// maxConfig is the size of the largest file that the config reader accepts.
-const maxConfig = 4 << 20
 
 // readConfigFiles protects the files of --config and reads them. That happens once for
 // all protocols, because a pipe cannot be read twice.
@@ -56,11 +54,11 @@ func (a *app) readConfig(name string, stdinTaken bool) ([]byte, error) {
 			return nil, errors.New("--config -: this command already reads standard input; name a file")
 		}
 		a.guard.protectStdin(a.env.In)
-		return textfile.Read(a.env.In, "stdin", maxConfig)
+		return textfile.Read(a.env.In, "stdin", options.MaxFileSize)
 	}
 
 	if err := a.guard.protect(name); err != nil {
 		return nil, err
 	}
-	return textfile.ReadFile(name, maxConfig)
+	return textfile.ReadFile(name, options.MaxFileSize)
 }

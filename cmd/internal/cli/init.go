@@ -86,7 +86,7 @@ func (a *app) initCommand() *cobra.Command {
 		},
 	}
 	bindSettings(cmd, request.Init, &o.Request)
-	cmd.Flag("config").Usage = "read the product's options from a deployed or source `FILE` at each run, or FILE#PATH for a part (a later one overrides)"
+	cmd.Flag("config").Usage = "read the product's options from a deployed or source `FILE` at each run, or FILE#PATH for one part, or FILE#not:PATH to leave it out"
 	cmd.Flags().Var(choiceValue{&o.expect, expectChoices}, "expect", expectHelp)
 	fixedValues(cmd, "expect", expectChoices...)
 	cmd.Flags().StringVar(&o.model, "model", "", "write a starter model to `FILE` instead of a suite")

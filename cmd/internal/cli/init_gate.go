@@ -118,9 +118,6 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if _, err := io.WriteString(messages, out.Harmless(opening)); err != nil {
 		return err
 	}
-	if g.Jobs != nil {
-		fmt.Fprintln(messages, scaffold.JobsRemark)
-	}
 	if err := out.GateText(messages, c, origins, g.Doubts, out.TextOptions{Colour: to != nil && a.colour("auto")}); err != nil {
 		return err
 	}

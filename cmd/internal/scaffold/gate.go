@@ -29,14 +29,11 @@ type Gate struct {
 	Request  request.Request
 	FailOn   []report.CaveatKind
 
-	// Jobs are the user's jobs that get a check each, or nil if one check covers the files.
-	// [Gate.Prepare] sets it.
-	Jobs []verify.Job
 	// Doubts holds the line of each doubt about the files, which has no pin. [Gate.Pinned] sets it.
 	Doubts []string
 }
 
-// Prepare validates the gate, finds its jobs, and adds the timing that its flags imply. timingGiven
+// Prepare validates the gate, and adds the timing that its flags imply. timingGiven
 // says that the user gave --timing. Call it before the other methods.
 func (g *Gate) Prepare(timingGiven bool) (err error) {
 	// A selector that is a line number would select something else after an edit.
@@ -44,25 +41,12 @@ func (g *Gate) Prepare(timingGiven bool) (err error) {
 	if err != nil {
 		return err
 	}
-	g.Jobs, err = verify.Jobs(g.Target, g.Request)
-	if err != nil {
-		return err
-	}
-
-	if g.Jobs == nil {
-		return g.complete(g.Request.ConfigFiles, timingGiven)
-	}
-	for _, job := range g.Jobs {
-		if err := g.complete(job.ConfigFiles, timingGiven); err != nil {
-			return err
-		}
-	}
-	return nil
+	return g.complete(timingGiven)
 }
 
-// complete makes sure that the gate checks something, and that the durations in one job's files count in it.
-func (g *Gate) complete(files []request.ConfigFile, timingGiven bool) error {
-	resolved, err := verdict.Resolve(g.Target, g.requestFor(files))
+// complete makes sure that the gate checks something, and that the durations in its files count in it.
+func (g *Gate) complete(timingGiven bool) error {
+	resolved, err := verdict.Resolve(g.Target, g.Request)
 	if err != nil {
 		return err
 	}
@@ -94,18 +78,11 @@ func (g *Gate) complete(files []request.ConfigFile, timingGiven bool) error {
 		req.Faults = "none"
 	}
 
-	_, err = verdict.Plan(g.Target, g.requestFor(files))
+	_, err = verdict.Plan(g.Target, g.Request)
 	if errors.As(err, new(*report.SourceError)) {
 		return nil // the gate is valid, and will fail on the deployed value that the product rejects
 	}
 	return err
-}
-
-// requestFor returns the gate's request with other config files.
-func (g *Gate) requestFor(files []request.ConfigFile) request.Request {
-	req := g.Request
-	req.ConfigFiles = files
-	return req
 }
 
 // flagsSetWork reports whether one of the user's flags says how long the work takes.

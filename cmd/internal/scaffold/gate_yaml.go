@@ -3,7 +3,6 @@ package scaffold
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -16,27 +15,17 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// JobsRemark reminds the user of a gate with several jobs that it does not cover new ones.
-const JobsRemark = "Each job has a check. When you add a job with its own values, add one for it."
-
-// Text returns the suite as YAML. With several jobs, the requirements become the suite's defaults.
+// Text returns the suite as YAML.
 func (g *Gate) Text() ([]byte, error) {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	check := &yaml.Node{Kind: yaml.MappingNode}
-	checks := []*yaml.Node{check}
-	if g.Jobs == nil {
-		setKey(check, "name", textNode(filepath.Base(g.Protocol)))
-		setKey(check, "protocol", textNode(g.protocolInSuite()))
-		g.setConfig(check, g.Request.ConfigFiles)
-	} else {
-		setKey(check, "protocol", textNode(g.protocolInSuite()))
-		setKey(root, "defaults", check)
-		checks = g.jobChecks()
-	}
+	setKey(check, "name", textNode(filepath.Base(g.Protocol)))
+	setKey(check, "protocol", textNode(g.protocolInSuite()))
+	g.setConfig(check, g.Request.ConfigFiles)
 	g.setSettings(check)
 	g.setParams(check)
 	g.setExpectation(check)
-	setKey(root, "checks", &yaml.Node{Kind: yaml.SequenceNode, Content: checks})
+	setKey(root, "checks", &yaml.Node{Kind: yaml.SequenceNode, Content: []*yaml.Node{check}})
 
 	text := bytes.NewBufferString("# `lockcheck compare` with this file fails unless the lock meets these requirements.\nversion: 1\n")
 	encoder := yaml.NewEncoder(text)
@@ -60,7 +49,8 @@ func (g *Gate) protocolInSuite() string {
 
 // setSettings adds the flags that all protocols share, with the keys from the table of settings.
 func (g *Gate) setSettings(check *yaml.Node) {
-	req := g.requestFor(nil) // setConfig adds the files
+	req := g.Request
+	req.ConfigFiles = nil // setConfig adds them
 	for _, setting := range request.Of(request.Init) {
 		values := setting.Values(&req)
 		switch {
@@ -100,23 +90,6 @@ func (g *Gate) setExpectation(check *yaml.Node) {
 		setKey(check, "fail-on", listNode(kinds))
 	}
 	setKey(check, "expect", textNode("safe"))
-}
-
-func (g *Gate) jobChecks() (checks []*yaml.Node) {
-	count := map[string]int{}
-	for _, job := range g.Jobs {
-		check := &yaml.Node{Kind: yaml.MappingNode}
-		name := job.Name
-		count[name]++
-		if count[name] > 1 {
-			name = fmt.Sprintf("%s (%d)", name, count[name])
-		}
-		setKey(check, "name", textNode(name))
-		g.setConfig(check, job.ConfigFiles)
-		checks = append(checks, check)
-	}
-	checks[0].HeadComment = JobsRemark
-	return checks
 }
 
 func (g *Gate) setConfig(check *yaml.Node, files []request.ConfigFile) {

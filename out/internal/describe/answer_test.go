@@ -49,6 +49,19 @@ func wantLines(t *testing.T, facts Facts, want ...string) {
 	}
 }
 
+func TestSafeNamesThePartsOfTheFilesFirst(t *testing.T) {
+	const sentence, fact = "The result covers the lock at a.yml:2.", "Options: checks the lock at a.yml:2"
+	for _, violated := range [][]string{nil, {"no-stale-write"}} {
+		r := ttlReport(violated...)
+		r.Origins = []string{"checks the lock at a.yml:2", "a.yml:2: ttl 5s is --ttl 5s"}
+		a, isSafe := AnswerOf(r), violated == nil
+		facts := lines(a.Facts)
+		if slices.Contains(a.Sentences, sentence) != isSafe || slices.Contains(facts, fact) == isSafe || !slices.Contains(facts, "Options: "+r.Origins[1]) {
+			t.Errorf("with %q violated: got %q and %q", violated, a.Sentences, facts)
+		}
+	}
+}
+
 func TestSafeHasEachCaveatAndConditionOnce(t *testing.T) {
 	r := ttlReport()
 	r.CaveatList = report.CaveatList{

@@ -91,6 +91,7 @@
   reads:
     0.3.0: {dynamodb-lock: "--lease-duration 20s", object-store-lease: "--lease-duration 20s"}
     0.4.0: {dynamodb-lock: "--lease-duration 20s", k8s-lease: "--lease-duration 20s", object-store-lease: "--lease-duration 20s"}
+  now: {k8s-lease: "default / --lease-duration 20s;"}
 - name: comments.json
   text: "{\n// \"ttl\": 1\n\"ttl\": 5,\n}"
   reads:
@@ -208,6 +209,7 @@
   text: "r.lock('a', 9)\nr.lock('a', blocking=False)"
   reads:
     0.4.0: {redis-py: "--ttl 9s", redis-semaphore: "--ttl 9ms"}
+  now: {redis-semaphore: "default / --ttl 9ms;"}
 - name: A.java
   text: "new RedisLockRegistry(factory, \"a\", 9000L);"
   reads:
