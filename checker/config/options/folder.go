@@ -174,6 +174,9 @@ func (r *reader) searchKeys(read []candidate) (keys []string) {
 	keys = slices.Concat(mapped(slices.Concat(r.wanted, r.Options), specs.Option.Names)...)
 	for _, c := range read {
 		names := c.Address.Names()
+		if c.Variable != "" {
+			keys = append(keys, r.variables().reachedFrom(c.Variable)...)
+		}
 		if keys = append(keys, cmp.Or(c.Variable, names[0]), names[max(0, len(names)-2)]); c.Part.Kind != "" {
 			keys = append(keys, "op", "patch", "patches")
 		}
@@ -236,7 +239,7 @@ func (r *reader) unnamed(f *file, read []candidate) *reader {
 	}
 	read = atMost(maxValues, read)
 	for _, c := range read {
-		for _, d := range defined.definitions(c.Variable) {
+		for _, d := range defined.definitionsOfAny(r.variables().reachedFrom(c.Variable)) {
 			if c.sees(d) && d.Variable != c.Variable {
 				add(d.Setting, c)
 			}

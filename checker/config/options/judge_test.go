@@ -181,6 +181,42 @@ func TestOptionThatAPartLacks(t *testing.T) {
 	)
 }
 
+// The check of this test fails if the retry period is more than a quarter of the lease.
+func TestDefaultOfAProgram(t *testing.T) {
+	fails := func(values Values) Outcome {
+		lease, _ := time.ParseDuration(cmp.Or(values.Flags["lease-duration"], "15s"))
+		retry, _ := time.ParseDuration(cmp.Or(values.Flags["retry-period"], "2s"))
+		if 4*retry > lease {
+			return Fails
+		}
+		return Passes
+	}
+	for containers, want := range map[string]string{
+		"{name: a, image: operator, args: [--leader-elect]}":                           "",
+		"{name: a, image: csi-attacher, args: [--leader-elect]}":                       "csi-attacher has a default of 5s",
+		"{name: a, image: csi-attacher, args: [--leader-elect, --retry-period=3s]}":    "",
+		"{name: a, image: csi-attacher, args: [--leader-elect, --lease-duration=60s]}": "",
+	} {
+		s := one("k8s-lease", "a.yml", deployment("a", containers), "")
+		s.writeFiles(t)
+		settings, err := s.read([]string{s.args})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := strings.Join(mapped(settings.Judge(fails).Open, func(d Doubt) string { return d.Why }), "\n")
+		if !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("%s: got %q, want %q", containers, got, want)
+		}
+	}
+}
+
+func TestVariableOfAVariable(t *testing.T) {
+	job := func(want string) scenario {
+		return one("shedlock-jdbc", "A.java", `@SchedulerLock(name = "a", lockAtMostFor = "${shop.hold}")`, want).and("application.yml", "shop: {hold: '${T:1h}'}")
+	}
+	judgeAll(t, job("SAFE"), job("UNSAFE").and("prod.env", "T=9s"), job("INCOMPLETE | prod.env:1").beside("prod.env", "T=9s"))
+}
+
 func TestOnlyACertainOverrideRemovesAValue(t *testing.T) {
 	const k8s, short, long = "k8s-lease", "r: {lockWatchdogTimeout: 9000}\n", "r: {lockWatchdogTimeout: 90000}\n"
 	spring := func(base, want string) scenario { return one("redisson", "application.yml", base, want) }

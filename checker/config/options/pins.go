@@ -96,7 +96,7 @@ func (r *reader) optionalPlaces() []report.Occurrence {
 	found, isNamed := slices.Clone(r.lookalikes()), keysOf(r.named)
 	usesVariable := func(c candidate) bool { return c.Variable != "" && c.Kind != configfile.Computed }
 	for _, c := range atMost(maxValues, firsts(filter(r.named, usesVariable), func(c candidate) string { return c.Variable })) {
-		for _, d := range r.variables().definitions(c.Variable) {
+		for _, d := range r.variables().definitionsOfAny(r.variables().reachedFrom(c.Variable)) {
 			found = append(found, candidate{located: d, match: match{option: c.option, unit: c.unit}})
 		}
 	}
