@@ -13,10 +13,10 @@ import (
 // of their parts it runs in. The readings must be complete.
 func (v *view) doubtOtherDefaults() {
 	for _, o := range v.wanted {
-		if o.OtherDefault == nil || v.isGiven(o) {
+		if o.OtherDefault == nil {
 			continue
 		}
-		lacking := filter(v.Readings, func(r *Reading) bool { return r.kind != withBorrowed && !hasSubject(r.settings, o.Flag) })
+		lacking := filter(v.Readings, func(r *Reading) bool { return r.kind != withBorrowed && r.Flags[o.Flag] == "" })
 		for _, readings := range groupBy(lacking, func(r *Reading) *file { return r.part.first().in }) {
 			v.doubtOtherDefault(o, readings)
 		}
@@ -32,7 +32,10 @@ func (v *view) doubtOtherDefault(o specs.Option, readings []*Reading) {
 	}
 
 	d := v.pinnable(first, fmt.Sprintf("%s is not set here, and %s has a default of %s", o.Name, other.Programs[i], other.Value))
-	d.Answer, d.Remedy = "give what you deploy with --"+o.Name, "set it there"
+	d.Remedy = "set it there"
+	if !hasSubject(v.everyKept(), o.Flag) { // the flag would also replace those values
+		d.Answer = "give what you deploy with --" + o.Name
+	}
 	for _, r := range readings {
 		changed := *r
 		changed.Flags = maps.Clone(r.Flags)

@@ -288,6 +288,7 @@ func (v *view) effectOf(p *part, settings []candidate) effect {
 			}
 		}
 	}
+	e.without = append(e.without, filter(v.filledIn, func(flag string) bool { return !hasUnknown(settings, flag) })...)
 
 	for _, c := range settings {
 		m := c.meaning()
@@ -429,6 +430,8 @@ func (r *Reading) with() string {
 	switch lacking := filter(r.lacking, func(c candidate) bool { return !hasSubject(r.settings, subjectOf(c)) }); {
 	case len(lacking) == 1:
 		values = append(values, "the default "+lacking[0].name)
+	case values == nil && slices.ContainsFunc(r.settings, r.part.view.isReplaced):
+		return "with the values of your flags"
 	case values == nil:
 		return "with the defaults"
 	case lacking != nil:

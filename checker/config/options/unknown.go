@@ -139,7 +139,13 @@ func (v *view) doubtProblem(p *part) {
 	why, remedy, _ := strings.Cut(p.problem.Err.Error(), "; ")
 	d := Doubt{Why: why, Remedy: remedy, leaveOut: v.exclusions(p.shown()), Ignores: placesToIgnore(p.shown())}
 	if o, _ := v.Find(p.problem.Option); isSetting(o) {
-		d.Answer = "give the value with --" + p.problem.Option
+		flags := []string{"--" + o.Name}
+		for _, c := range firsts(filter(p.settings, func(c candidate) bool { return p.view.problemOf(c) != nil }), subjectOf) {
+			if isSetting(*c.option) && subjectOf(c) != cmp.Or(o.Flag, o.Name) {
+				flags = append(flags, "--"+c.option.Name)
+			}
+		}
+		d.Answer = "give the value with " + phrase.And(flags)
 	}
 	v.addDoubt(d)
 }
