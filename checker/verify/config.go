@@ -22,7 +22,7 @@ func WithoutLines(t *plan.Target, req request.Request) ([]request.ConfigFile, er
 		if !options.SelectsLine(file) {
 			continue
 		}
-		want, err := resolveWithFiles(t, req, files)
+		want, err := readWithFiles(t, req, files)
 		if err != nil {
 			return nil, err
 		}
@@ -32,7 +32,7 @@ func WithoutLines(t *plan.Target, req request.Request) ([]request.ConfigFile, er
 		found := slices.IndexFunc(selectors, func(selector string) bool {
 			trial := slices.Clone(files)
 			trial[i].Selector = selector
-			got, err := resolveWithFiles(t, req, trial)
+			got, err := readWithFiles(t, req, trial)
 			return err == nil && readsSameSettings(got, want)
 		})
 		if found < 0 {
@@ -44,11 +44,11 @@ func WithoutLines(t *plan.Target, req request.Request) ([]request.ConfigFile, er
 	return files, nil
 }
 
-// resolveWithFiles is [verdict.Resolve] with these config files in place of the request's.
-func resolveWithFiles(t *plan.Target, req request.Request, files []options.File) (request.Request, error) {
+// readWithFiles is [plan.Target.Read] with these config files in place of the request's.
+func readWithFiles(t *plan.Target, req request.Request, files []options.File) (request.Request, error) {
 	req.Config = ""
 	req.ConfigFiles = files
-	return verdict.Resolve(t, req)
+	return t.Read(req)
 }
 
 // SearchOptions is like [Target.Occurrences], but stops when ctx ends, and leaves out the files and
@@ -82,11 +82,20 @@ func Doubts(t *plan.Target, req request.Request) []report.Doubt {
 	return verdict.OpenDoubts(req)
 }
 
-// readsSameSettings reports whether two resolved requests have the same values from the same lines,
+// readsSameSettings reports whether two requests that were read have the same values from the same lines,
 // so that the selector of one can replace that of the other.
 func readsSameSettings(a, b request.Request) bool {
 	sameLine := func(x, y report.Source) bool { return x.File == y.File && x.Line == y.Line }
-	return len(a.Gaps) == len(b.Gaps) && maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)
+	return alternatives(a) == alternatives(b) && maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)
+}
+
+// alternatives counts the readings and doubts of a request that has any to settle.
+func alternatives(req request.Request) int {
+	doubts := plan.DoubtsOf(&req)
+	if doubts == nil {
+		return 0
+	}
+	return len(doubts.Readings) + len(doubts.Doubts)
 }
 
 // readerOf returns a request's config files, and the settings into which they can be read. Those

@@ -57,6 +57,9 @@ func (p *Part) ResourceNames() (names []string) {
 // PartNames returns the selectors of a part: those of its resource, and its number.
 func (o Outline) PartNames(p *Part) []string {
 	names := p.ResourceNames()
+	if names == nil && p.Kind != "" { // its name is a placeholder
+		names = append(names, p.Kind)
+	}
 	if o.numbered {
 		names = append(names, strconv.Itoa(p.Number))
 	}

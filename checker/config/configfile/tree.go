@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -142,7 +143,7 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 // declaration reads a mapping that describes one setting, such as an entry of a
 // container's env, a property in XML or a Terraform variable.
 func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
-	if name := cmp.Or(fields["name"], fields["key"]); name != nil && !isCollection(name) {
+	if name := cmp.Or(fields["name"], fields["key"], fields["option"]); name != nil && !isCollection(name) {
 		outer := at.key
 		if at.key = outer.below(name.Value); at.cut {
 			at.key.cutBelow(outer)
@@ -152,6 +153,8 @@ func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
 		}
 	} else if path := fields["path"]; path != nil && fields["op"] != nil { // a JSON patch
 		at = at.below(strings.ReplaceAll(withoutAddress(path.Value), "/", "."))
+	} else if fields["value"] != nil {
+		p.possibleNames(fields, at)
 	}
 	if value := fields["value"]; value != nil && isCollection(value) {
 		p.add(at, value.Line, "", Placeholder)
@@ -163,6 +166,19 @@ func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
 		p.add(at, value.Line, value.Value, Fallback)
 	}
 }
+
+// possibleNames reads each word beside a value as its name, since the key for that is unknown.
+func (p *parser) possibleNames(fields map[string]*yaml.Node, at place) {
+	at.cut = true
+	for _, key := range slices.Sorted(maps.Keys(fields)) {
+		name := fields[key]
+		if key != "value" && !isCollection(name) && settingName().MatchString(name.Value) {
+			p.declaration(map[string]*yaml.Node{"name": name, "value": fields["value"]}, at)
+		}
+	}
+}
+
+var settingName = pattern(`^[A-Za-z][\w.-]{0,99}$`)
 
 // field returns the value of a key in a mapping, or an empty node.
 func field(n *yaml.Node, key string) *yaml.Node {
@@ -177,7 +193,7 @@ func field(n *yaml.Node, key string) *yaml.Node {
 // itemName returns what tells a mapping from the others in its list, or "".
 func itemName(n *yaml.Node) string {
 	name := field(field(n, "metadata"), "name").Value
-	for _, key := range []string{"name", "Name", "id", "key", "ParameterKey"} {
+	for _, key := range []string{"name", "Name", "id", "key", "ParameterKey", "option"} {
 		name = cmp.Or(name, field(n, key).Value)
 	}
 	if name == "" || placeholder().MatchString(name) {

@@ -108,7 +108,7 @@ func TestEachPartIsALock(t *testing.T) {
 		resources("{name: m, args: [--lease-duration=2m], env: [{name: LEASE_DURATION, value: 9s}]}", "INCOMPLETE | 'a.yml#not:Deployment/b.env'"),
 		resources("{name: m, args: [--lease-duration=2m], env: [{name: STATS_LEADER_ELECTION_ENABLED, value: 'true'}]}", "INCOMPLETE | prefix stats"),
 		resources("{name: m, args: [--lease-duration=2m,\n --stats.leader-elect]}", "INCOMPLETE | 'a.yml#not:L10' | !stats"),
-		resources("{name: m, args: [--lease-duration=9s]}, {name: n, args: [--lease-duration=8s]}", "INCOMPLETE | if none of these 2 applies"),
+		resources("{name: m, args: [--lease-duration=9s]}, {name: n, args: [--lease-duration=8s]}", "INCOMPLETE | if none of the 2 places named here applies"),
 		one(k8s, "a.yml", configMap("leaderElection: {leaseDuration: 90s}")+"---\n"+deployment("b", "{name: m, args: [--leader-elect]}"), "INCOMPLETE"),
 		one(k8s, "a.yml", deployment("a", "{name: m, args: [--leader-elect]}"), "UNSAFE"),
 
@@ -132,6 +132,13 @@ func TestEachPartIsALock(t *testing.T) {
 		one(k8s, "a.sh", "a --leader-elect --lease-duration=90s &&\nb --leader-elect", "INCOMPLETE | 'a.sh#not:L2'"),
 		one("patroni", "a.yml", "bootstrap: {dcs: {ttl: 90}}\nwatchdog: {mode: required}", "SAFE | checks the lock"),
 
+		// A name beside a value.
+		yaml("leaseDuration: 90s\nset: [{option: leaseDuration, value: 9s}]", "INCOMPLETE"),
+		yaml("set: [{option: leaseDuration, value: 90s}, {option: renewDeadline, value: 30s}]", "SAFE | checks the lock"),
+		yaml("leaseDuration: 90s\nset: [{knob: leaseDuration, value: 9s, type: text}]", "INCOMPLETE"),
+		one(k8s, "a.yml", deployment("a", long)+"---\n"+deployment("'${N}'", "{args: [--leader-elect]}"), "INCOMPLETE"),
+		one(k8s, "a.yml", configMap("leaseDuration: 90s")+"---\n"+deployment("'${N}'", "{args: [--leader-elect]}"), "INCOMPLETE | 'a.yml#not:Deployment'"),
+
 		// Mappings that have one address.
 		one(k8s, "a.toml", "[[c]]\nleaseDuration = '90s'\n[[c]]\nleaderElect = true", "INCOMPLETE | 'a.toml#not:"),
 		one(k8s, "a.toml", "[[c]]\nleaderElect = true\nleaseDuration = '90s'\n[[c]]\nleaseDuration = '2m'", "SAFE | checks 2 locks"),
@@ -146,6 +153,8 @@ func TestEachPartIsALock(t *testing.T) {
 		one(k8s, "a.go", "func a() {\n\to.LeaseDuration = time.Hour\n}\nfunc b() {\n\to.RetryPeriod = time.Second\n}", "INCOMPLETE"),
 		one(k8s, "a.go", "func main() {\n\tvar on bool\n\tvar renew time.Duration\n\tflag.BoolVar(&on, \"leader-elect\", false, \"\")\n"+
 			"\tflag.DurationVar(&renew, \"renew-deadline\", time.Minute, \"\")\n\tf(O{LeaderElection: on, LeaseDuration: time.Hour, RenewDeadline: &renew})\n}", "SAFE | checks the lock"),
+		one(k8s, "a.go", "func runWithLeaderElection(c C) {\n\tf(O{LeaseDuration: time.Hour})\n}\nfunc b() {\n\terr := runWithLeaderElection(c, d)\n}", "SAFE | checks the lock"),
+		one(k8s, "a.go", "func a() {\n\tf(O{LeaseDuration: time.Hour})\n}\nfunc b() {\n\terr := runWithLeaderElection(c, d)\n}", "INCOMPLETE"),
 		one(k8s, "a.go", "var o = O{LeaderElection: c.Config{LeaseDuration: time.Hour}}", "SAFE | checks the lock"),
 		one("dynamodb-lock", "A.java", "void f() {\n  var a = O.builder().withLeaseDuration(90).build();\n  var b = O.builder().withHeartbeatPeriod(3).build();\n}", "INCOMPLETE"),
 		one("bullmq", "a.js", "const o = {lockDuration: 90000}\nnew Worker(a, f, {...o, lockRenewTime: 100})", "SAFE"),
@@ -208,6 +217,20 @@ func TestDefaultOfAProgram(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", containers, got, want)
 		}
 	}
+}
+
+func TestFlagForAnUnknownValueHidesNoOther(t *testing.T) {
+	deadline := func(known, flag, want string) scenario {
+		text := "a: {leaseDuration: 90s, renewDeadline: '${T}'}\nb: {leaseDuration: 90s, renewDeadline: " + known + "}"
+		return one("k8s-lease", "a.yml", text, want).with("--renew-deadline=" + flag)
+	}
+	judgeAll(t,
+		deadline("30s", "20s", "SAFE | a.yml:1: renewDeadline is overridden | a.yml:2: renewDeadline 30s is --renew-deadline 30s"),
+		deadline("80s", "20s", "INCOMPLETE | 'a.yml#not:b'"),
+		one("k8s-lease", "a.yml", "a: {leaseDuration: 90s, renewDeadline: 9s}\nb: {leaseDuration: 90s, renewDeadline: 80s}", "refused | --renew-deadline would replace both").with("--renew-deadline=9s"),
+		one("k8s-lease", "a.yml", "a: {leaseDuration: 90s, renewDeadline: 1m}\nb: {leaseDuration: 2m, renewDeadline: 60s}", "SAFE").with("--renew-deadline=9s"),
+		one("k8s-lease", "a.yml", "a: {leaseDuration: 90s}\nb: {leaseDuration: 15, retryPeriod: 2}", "INCOMPLETE | with --leader-elect-lease-duration and --leader-elect-retry-period"),
+	)
 }
 
 func TestVariableOfAVariable(t *testing.T) {
@@ -275,7 +298,7 @@ func TestFilesThatWereNotGiven(t *testing.T) {
 	judgeAll(t,
 		values("INCOMPLETE | values-prod.yaml:1").and("values-eu.yaml", "region: eu").beside("values-prod.yaml", short),
 		values("INCOMPLETE").beside("prod-values.yaml", "args: [--lease-duration=9s]"),
-		values("INCOMPLETE | if none of these 2 applies").beside("a.yaml", short).beside("b.yaml", short),
+		values("INCOMPLETE | if none of the 2 places named here applies").beside("a.yaml", short).beside("b.yaml", short),
 		values("SAFE").beside("values-prod.yaml", "e: {leaseDuration: 2m}"),
 		values("SAFE").beside("values.schema.json", `{"properties": {"leaseDuration": {"default": "9s"}}}`),
 		values("SAFE").beside("values.yaml.example", "e: {leaseDuration: CHANGE}"),

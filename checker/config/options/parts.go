@@ -228,7 +228,7 @@ func (v *view) divide() {
 		if own == nil && d.addToServices(c) {
 			continue
 		}
-		if own == nil && !c.isExtension() && !c.declaresSwitch() {
+		if own == nil && !c.isExtension() && !c.declaresSwitch() && !v.callsOwnFunction(c) {
 			own = []*part{d.partOf(c)}
 		}
 		for _, p := range own {
@@ -314,6 +314,16 @@ func (l located) isExtension() bool {
 func (c candidate) declaresSwitch() bool {
 	isFlag := c.Receiver != "" && c.Kind == configfile.Fallback
 	return c.in.Code && isRequired(*c.option) && (isFlag || c.IsLiteral || c.Binding != configfile.Undeclared)
+}
+
+// callsOwnFunction reports whether code only calls a function that is named after the switch, and whose own
+// options are a part.
+func (v *view) callsOwnFunction(c candidate) bool {
+	if !c.in.Code || !isRequired(*c.option) || c.extra == "" {
+		return false
+	}
+	isInIt := func(d candidate) bool { return d.in == c.in && slices.Contains(d.Address.Parent.Names(), c.Key.Name) }
+	return slices.ContainsFunc(v.named, isInIt) && strings.Contains(lineOf(c.in.text, c.Line), c.Key.Name+"(")
 }
 
 // findTraces returns the keys that only contain the name of the lock's switch, as --leader-election-namespace

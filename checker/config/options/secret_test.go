@@ -127,6 +127,7 @@ var valueSamples = []struct{ product, name, text string }{
 	{"mysql", "a.properties", "url=«mysql://app@db?wait_timeout=300»\nwait_timeout=«200»\n"},
 	{"mysql", "a.sh", "run «--url=db?wait_timeout=300 wait_timout=${T}» # «b»\n"},
 	{"mysql", "a.json", `{"url": "«db?wait_timeout=300»", "list": ["«--wait_timeout=100»"], "doc": "«wait_timeout: 5\nb: 1»"}`},
+	{"mysql", "b.yaml", "- {password: \"«a_wait_timeout»\", value: 300}\n"},
 	{"mysql", "a.xml", `<a><p value="«db?wait_timeout=300»"/><wait_timeout>«200»</wait_timeout></a>`},
 	{"mysql", "compose.yaml", "services:\n  db:\n    image: \"«db»\"\n    environment: [\"URL=«db?wait_timeout=300»\"]\n    command: \"«run --wait_timeout 9»\"\n"},
 	{"mysql", "chart.yaml", "{{- if eq .Values.url \"«a»\" }}\nwait_timeout: {{ get \"«wait_timeout»\" }} # «c»\n{{- end }}\n"},

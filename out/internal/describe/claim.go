@@ -69,7 +69,7 @@ func foundNothing(r *report.Report) string {
 	if slices.ContainsFunc(r.Requirements, func(q report.Requirement) bool { return q.Verdict == checker.Incomplete }) {
 		return "No search shows that every takeover is in time, or that one must be late."
 	}
-	return "As configured, the check found no violation " + checkedScope(r) + "."
+	return "Apart from that, the check found no violation " + checkedScope(r) + "."
 }
 
 // Start says in which of a Go model's start states a trace begins, or returns "" if there is only one.
