@@ -69,7 +69,7 @@ func (j *judge) fails(r *Reading) bool {
 // Judge tries the values that the program may get. The check fails if a lock call does, or all readings do.
 // Otherwise it goes on with the best one, and those that are worse are doubts.
 func (s *Settings) Judge(try func(Values) Outcome) Judgement {
-	j := &judge{s, try, map[string]Outcome{}, map[Outcome]string{NeedsJobTime: "is undecided", Undecided: "is undecided", Fails: "fails", Rejected: "cannot start"}, Passes}
+	j := &judge{s, try, map[string]Outcome{}, map[Outcome]string{NeedsJobTime: "is safe only for a short job", Undecided: "is undecided", Fails: "fails", Rejected: "cannot start"}, Passes}
 	result := Judgement{Values: Values{s.Flags(), s.LoopOptions}}
 	passing := []*Reading{{Values: result.Values}}
 	if different := s.differentReadings(); len(different) > 1 {
@@ -145,6 +145,8 @@ func (j *judge) choose() (_ *Reading, why string) {
 	return chosen, why
 }
 
+const jobTimeAnswer = "add --job-time with the longest that yours takes"
+
 // blame returns a doubt for each part that fails.
 func (j *judge) blame() (all []Doubt) {
 	failsItself := setOf(filter(j.Readings, func(r *Reading) bool { return r.kind != withBorrowed && j.fails(r) }), (*Reading).partID)
@@ -153,7 +155,11 @@ func (j *judge) blame() (all []Doubt) {
 			return !j.fails(r) || r.lender != nil && failsItself[r.lender.id] // leaving that one out settles both
 		})
 		if len(failing) > 0 && len(all) < maxValues {
-			all = append(all, j.doubtPart(readings, failing))
+			d := j.doubtPart(readings, failing)
+			if j.outcome(failing[0].Values) == NeedsJobTime {
+				d.Answer = jobTimeAnswer
+			}
+			all = append(all, d)
 		}
 	}
 	return all

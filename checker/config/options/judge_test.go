@@ -219,6 +219,24 @@ func TestDefaultOfAProgram(t *testing.T) {
 	}
 }
 
+func TestPartThatNeedsTheJobTimeAsksForIt(t *testing.T) {
+	s := redisson("RLock l;\nl.lock();\nl.lock(90, SECONDS);", "").and("b.yml", "lockWatchdogTimeout: 90000")
+	s.writeFiles(t)
+	settings, err := s.read(strings.Fields(s.args))
+	if err != nil {
+		t.Fatal(err)
+	}
+	open := settings.Judge(func(values Values) Outcome {
+		if values.Flags["renewal"] == "off" {
+			return NeedsJobTime
+		}
+		return Passes
+	}).Open
+	if len(open) != 1 || !strings.Contains(open[0].Fix(), "--job-time") || !strings.Contains(open[0].FixInSuite(), "{job-time: TIME}") {
+		t.Errorf("got the doubts %+v", open)
+	}
+}
+
 func TestFlagForAnUnknownValueHidesNoOther(t *testing.T) {
 	deadline := func(known, flag, want string) scenario {
 		text := "a: {leaseDuration: 90s, renewDeadline: '${T}'}\nb: {leaseDuration: 90s, renewDeadline: " + known + "}"
