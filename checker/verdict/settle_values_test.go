@@ -42,7 +42,7 @@ func withOtherOutcomes(target *plan.Target, outcomes string) request.Request {
 
 // outcomesIn returns those that some gaps are about.
 func outcomesIn(gaps []checker.Gap) string {
-	return strings.Join(regexp.MustCompile(`overlap|loss|long|no value`).FindAllString(reasonsOf(gaps), -1), " ")
+	return strings.Join(regexp.MustCompile(`overlap|loss|long`).FindAllString(reasonsOf(gaps), -1), " ")
 }
 
 func reasonsOf(gaps []checker.Gap) string {
@@ -69,7 +69,7 @@ func TestSettleChecksEveryPart(t *testing.T) {
 		"several fail":          {noGate, "safe loss long overlap", "safe", "loss long overlap"},
 		"a part is undecided":   {noGate, "safe long", "safe", "long"},
 		"all fail":              {noGate, "overlap loss", "overlap", ""},
-		"none is known to pass": {noGate, "loss long", "long", "no value"},
+		"none is known to pass": {noGate, "loss long", "long", "loss long"},
 
 		"a lesser harm hides no loss":        {keepsData, "overlap loss", "overlap", "loss"},
 		"nor does it in another part":        {keepsData, "safe overlap loss", "safe", "loss"},

@@ -109,11 +109,12 @@ var storedFiles = map[string][]storedCommands{
 	"0.14.0": {
 		exits(3, suiteGate).printing(asksForJob),
 		exits(0, suiteGate).after(statesJob("take.js")),
-		exits(0, table14, redisson14+"15s", fenced, ownStuck, ownStuck+" --clients 3", "check redis --config take.js#takeInvoice --max-failover 40s"),
+		exits(0, table14, redisson14+"15s --job-time 1s", fenced, ownStuck, ownStuck+" --clients 3", "check redis --config take.js#takeInvoice --max-failover 40s"),
+		exits(3, redisson14+"15s"), // its lock with a lease is not renewed
 		exits(1, redisson14+"25s", ownStuck+" --batch=false", "check my-heartbeat.murphi --quiet"),
 		exits(3, "check redis --config take.js --max-failover 40s"), // its other SET NX fails
 		exits(1, "replay failed-release-v2.json", "replay failed-unlock.json", "replay lost-update.json my-lock.murphi"),
-		exits(1, suiteGate).after(replace("take.js", `"EX", 30`, `"EX", 3`)),
+		exits(3, suiteGate).after(replace("take.js", `"EX", 30`, `"EX", 3`)).printing("fails with set.EX 3"), // it may be a marker
 		exits(1, suiteGate).after(replace("take.js", `new Redis\(\);`, `$0 redis.set("mail", token, "EX", 45, "NX");`)),
 		exits(1, fenced).after(replace("my-lock.murphi", "note_leave_early", "note_leave")),
 		exits(1, table14).after(replace("my-lock.murphi", `if READS = fenced then newest := token\[c\]; end;`, "")),

@@ -128,16 +128,16 @@ func TestGateJudgesAChange(t *testing.T) {
 		},
 		"another program's file": {
 			someValues, ofChart, repository{"other.yaml": "b: {lockDuration: 20s}\n"},
-			"other.yaml:1 unsafe", bothValues + "; a with other.yaml [other.yaml] unsafe", 1,
+			"other.yaml:1 incomplete", bothValues + "; a with other.yaml [values.yaml values-prod.yaml other.yaml] incomplete", 1,
 		},
 		"another component": {
 			repository{"values.yaml": baseValues}, strings.Replace(ofChart, ", values-prod.yaml", "", 1),
 			repository{"values.yaml": baseValues + "hook: {lockDuration: 20s}\n"},
-			"values.yaml:2 unsafe", "a [values.yaml#app] safe; a with values.yaml#hook [values.yaml#hook] unsafe", 1,
+			"values.yaml:2 incomplete", "a [values.yaml] incomplete", 1,
 		},
-		"an argument that conflicts": {
+		"an argument with another value": {
 			someValues, ofChart, repository{"values-prod.yaml": "app:\n  lockDuration: 90s\n  extraArgs: [--lock-duration=20s]\n"},
-			"values-prod.yaml:3 unsafe*", "", 1,
+			"values-prod.yaml:3 incomplete", "a [values.yaml values-prod.yaml] incomplete", 1,
 		},
 		"a misspelled key": {
 			someValues, ofChart, repository{"values-prod.yaml": "app: {lockDuration: 90s, lockRenewTme: 5s}\n"},
@@ -206,7 +206,8 @@ func TestGateJudgesAChange(t *testing.T) {
 			}
 			writeFile(t, "lockcheck.yaml", pinned)
 			warnings = updatePins(t, suite.Read)
-			if pins, checks := runGate(t); len(pins) > 0 || checks != c.ifRead || warnings != nil {
+			leavesDoubt := strings.Contains(c.ifRead, "incomplete")
+			if pins, checks := runGate(t); len(pins) > 0 || checks != c.ifRead || (warnings != nil) != leavesDoubt {
 				t.Errorf("after reading it: got %s, want %s\n%v %q", checks, c.ifRead, pins, warnings)
 			}
 		})

@@ -40,11 +40,11 @@ var naturalEdits = []struct{ name, file, old, new, want string }{
 	{"a shorter watchdog", "application.yml", "45000", "9000", "application.yml:2:.* tolerates pauses under"},
 	{"a fixed lease", "Payout.java", "lock.lock()", "lock.lock(5, TimeUnit.SECONDS)", "Payout.java:5:.* UNSAFE"},
 	{"a second lock", "Refund.java", "", "import org.redisson.api.*;\nclass Refund {\n  void run(RLock l) { l.tryLock(1, 3, TimeUnit.SECONDS); }\n}\n", "Refund.java:3:.* UNSAFE"},
-	{"a lease from elsewhere", "Payout.java", "lock.lock()", "lock.lock(limit(), TimeUnit.SECONDS)", "Payout.java:5:.* cannot be checked: .*computed"},
+	{"a lease from elsewhere", "Payout.java", "lock.lock()", "lock.lock(limit(), TimeUnit.SECONDS)", "Payout.java:5:.* INCOMPLETE: .*cannot compute"},
 	{"a new profile", "application-eu.yml", "", "redisson:\n  lockWatchdogTimeout: 6000\n", "application-eu.yml:2:.* UNSAFE"},
 	{"a new environment", "values-test.yaml", "", "app:\n  leaseDuration: 20s\n", "values-test.yaml:2:.* UNSAFE"},
-	{"an argument in the overlay", "values-prod.yaml", "replicas: 3", "extraArgs: [--leader-elect-lease-duration=20s]", "values-prod.yaml:2:.* UNSAFE"},
-	{"a second component", "values.yaml", "15s\n", "15s\nwebhook:\n  leaseDuration: 20s\n", "values.yaml:5:.* UNSAFE"},
+	{"an argument in the overlay", "values-prod.yaml", "replicas: 3", "extraArgs: [--leader-elect-lease-duration=20s]", "values-prod.yaml:2:.* INCOMPLETE: .* fails with"},
+	{"a second component", "values.yaml", "15s\n", "15s\nwebhook:\n  leaseDuration: 20s\n", "values.yaml:5:.* INCOMPLETE: .* fails with"},
 	{"a removed lease", "values-prod.yaml", "90s", "null", "(values|values-prod|lockcheck).yaml:.* (UNSAFE|is not valid)"},
 	{"a renamed method", "Payout.java", "void run", "void payAll", ""},
 	{"a longer lease", "values-prod.yaml", "90s", "2m", ""},
@@ -86,7 +86,11 @@ func TestNaturalEditsOfAGatedRepository(t *testing.T) {
 				write(t, "lockcheck.yaml", string(pinned))
 				after := clitest.Run(t, clitest.Words(t, hint[1])...)
 				saysSo := after.Exit == cli.ExitOK && strings.Contains(after.Err, "warning: the gate now ignores")
-				stillFails := after.Exit == cli.ExitUnsafe && strings.Contains(after.Out, "UNSAFE") && !printedHint.MatchString(after.Out)
+				exit, verdict := cli.ExitUnsafe, "UNSAFE"
+				if strings.Contains(edit.want, "INCOMPLETE") { // only one of several parts fails
+					exit, verdict = cli.ExitIncomplete, "INCOMPLETE"
+				}
+				stillFails := after.Exit == exit && strings.Contains(after.Out, verdict) && !printedHint.MatchString(after.Out)
 				if strings.HasSuffix(hint[1], "=ignored") && !saysSo || !strings.HasSuffix(hint[1], "=ignored") && !stillFails {
 					t.Errorf("%s ends with exit status %d:\n%s%s", hint[1], after.Exit, after.Out, after.Err)
 				}

@@ -88,8 +88,9 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 					want = "will not replace " + output
 				}
 				r := clitest.Run(t, args...)
-				unquoted := strings.ReplaceAll(r.Err, `"`, "")                                      // a path with a space is quoted
-				isNoReport := strings.Contains(unquoted, output+" exists and would be overwritten") // found before the suite's models are read
+				unquoted := strings.ReplaceAll(r.Err, `"`, "") // a path with a space is quoted
+				// A suite's model is refused as a report before it is known as an input.
+				isNoReport := strings.Contains(unquoted, output+" exists and would be overwritten")
 				if r.Exit != cli.ExitUsage || !strings.Contains(unquoted, want) && !isNoReport {
 					t.Errorf("%s: exit %d: %s", args, r.Exit, r.Err)
 				}

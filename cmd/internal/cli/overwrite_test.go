@@ -2,7 +2,6 @@ package cli_test
 
 import (
 	"bytes"
-	"io"
 	"os"
 	"strings"
 	"testing"
@@ -139,7 +138,9 @@ func TestUpdateKeepsAFileThatHasChanged(t *testing.T) {
 		}
 		inFolderWith(t, files)
 		messages := &editor{file: name}
-		exit := cli.Main(strings.Fields("compare gate.yaml "+flags), clitest.Env(io.Discard, messages))
+		env := clitest.Env(&bytes.Buffer{}, nil)
+		env.Err = messages
+		exit := cli.Main(strings.Fields("compare gate.yaml "+flags), env)
 		if exit != cli.ExitUsage || !strings.Contains(messages.String(), "has changed since it was read") || contentsOf(t, name) != files[name]+addedLine {
 			t.Errorf("%s: exit %d: %s", flags, exit, messages)
 		}
