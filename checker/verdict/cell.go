@@ -3,9 +3,8 @@ package verdict
 import (
 	"cmp"
 
-	"lockcheck/checker/plan"
-
 	"lockcheck/checker"
+	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
@@ -41,6 +40,7 @@ type Cell struct {
 	AlsoStuck      string // the property by which the lock gets stuck, beside the violation that Result shows
 	StuckCommand   string // the arguments of the check that shows that
 
+	hasZones    bool // its own search was timed
 	mayFailStep bool
 	mayGetStuck bool
 	goals       []string // the properties about a stuck lock that an untimed cell has not violated

@@ -42,6 +42,7 @@ func (c *Cell) recordOpenQuestions() {
 		return
 	}
 	r := c.Result.Report
+	c.hasZones = r.Result.Zones > 0
 	c.FailsStep = r.Result.Violates(report.RunTimeError)
 	isOpenError := func(q checker.PropertyResult) bool {
 		return q.Name == report.RunTimeError && q.Decision == checker.Undecided
@@ -56,7 +57,7 @@ func (c *Cell) recordOpenQuestions() {
 		}
 	}
 	// A timed result lists no such property. Its check looks for a stuck lock if the caller needs that.
-	c.mayGetStuck = c.goals != nil || r.Result.Zones > 0
+	c.mayGetStuck = c.goals != nil || c.hasZones
 }
 
 // searchRunTimeError asks for a limited search of a user's model for a run-time error behind the cell's violation.
@@ -65,7 +66,7 @@ func (c *Cell) searchRunTimeError() []FollowUp {
 		return nil
 	}
 	req := c.fullRequest()
-	req.MaxStates = cmp.Or(c.GivenStates, budget.CellProperties.For(c.Result.Report.Result.Zones > 0))
+	req.MaxStates = cmp.Or(c.GivenStates, budget.CellProperties.For(c.hasZones))
 	req.FailureStates = req.MaxStates
 	return c.followUp(req, func(result *report.Compared) {
 		switch {
@@ -94,7 +95,7 @@ func (c *Cell) searchStuckLock() []FollowUp {
 		req.Properties = c.goals
 		req.Invariants = nil
 		req.MaxStates = cmp.Or(c.GivenStates, budget.CellHarm.States)
-	} else if p := c.planFor(req); p == nil || !triesStuckLock(p) {
+	} else if p := c.planFor(req); p != nil && !triesStuckLock(p) {
 		return nil
 	}
 	req.MustRecover = true
