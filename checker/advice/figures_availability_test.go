@@ -56,9 +56,9 @@ func TestAvailabilityFigures(t *testing.T) {
 		{"patroni ttl=10s", "6.2s 8s 6s 6.2s, 19s 21.5s"},
 		// The watchdog fires 15s after the last renewal, which may be 10s old.
 		{"patroni watchdog=on safety_margin=-1", "3.2s 5s 3.334s 3.2s, 20s 40.5s"},
-		{"dynamodb", "9.998s 14.998s 0s 0s, 15s 22s"},
+		{"dynamodb", "9.999s 14.999s 0s 0s, 15s 22s"},
 		// The SDK sends a heartbeat again after 30s.
-		{"dynamodb leaseDuration=71", "1m0.993s 30s 30.993s 0s, 1m6s 1m13s"},
+		{"dynamodb leaseDuration=71", "1m0.999s 30s 30.999s 0s, 1m6s 1m13s"},
 
 		{"redis", "the lock never renews"},
 		{"redisson renewal=off", "the lock never renews"},

@@ -88,7 +88,7 @@ func TestRecommendations(t *testing.T) {
 		{"consul-go --pause 10s", "nothing health-check"},
 		{"curator --outage 60s", "sessionTimeoutMs 40000>115000, maxSessionTimeout 40000>115000"},
 		{"etcd-go --outage 20s --outage-kind all", "ttl 60>70, DialKeepAliveTime 0s>10s, DialKeepAliveTimeout 20s>5s"},
-		{"dynamodb --pause 2s --outage 3s", "leaseDuration 20>25, safeTimeWithoutHeartbeat 19.998s>20s"},
+		{"dynamodb --pause 2s --outage 3s", "leaseDuration 20>25, safeTimeWithoutHeartbeat 19.999s>20s"},
 		{"dynamodb --outage 22h", "nothing socketTimeout"},
 		{"dynamodb --outage 1s --outage-kind lost-response", "nothing"},
 		{"shedlock-jdbc --lockAtMostFor 1m --work 10m", "lockAtMostFor 60000>780000"},

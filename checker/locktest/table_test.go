@@ -78,7 +78,7 @@ func TestCompareMixesLanguages(t *testing.T) {
 
 	t.Log(texts[0])
 	wantParts(t, texts[0], "fenced,,pause,unsafe,3,mutual-exclusion,", "ttl,,pause,unsafe,13,no-stale-write,ttl --faults pause",
-		"queue,,pause,unsafe,8,no-stale-write,", "not modelled, so nothing is known", "if 2 clients make at most 3 attempts")
+		"queue,,pause,unsafe,10,no-stale-write,", "not modelled, so nothing is known", "if 2 clients make at most 3 attempts")
 	if texts[0] != texts[1] {
 		t.Errorf("three workers give:\n%s", texts[1])
 	}
@@ -332,7 +332,7 @@ func TestBaseline(t *testing.T) {
 	}
 
 	wantParts(t, run("", mine(gomodels.TTL())), "3 of 9 cells differ", "mine under pause, delay and clock-jump",
-		"A writes, and storage accepts it [VIOLATION]", "run the test with LOCKCHECK_UPDATE=1", "table.html")
+		"storage accepts A's write [VIOLATION]", "run the test with LOCKCHECK_UPDATE=1", "table.html")
 	wantParts(t, run("", fenced, verify.Faults("pause")), "8 of 9 cells differ")
 	wantParts(t, run("", fenced, verify.MaxStates(1)), "9 of 9 cells are not decided")
 

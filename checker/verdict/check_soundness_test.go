@@ -63,7 +63,8 @@ func TestSafeIsCrossChecked(t *testing.T) {
 		"invariant": func(m *syntax.Model) syntax.Expr { return m.Properties[0].Expr },
 	} {
 		for mode, option := range modes {
-			p, err := verdict.Plan(plan.FromText("m.murphi", text), verify.NewRequest(option, withoutDeadlock))
+			ownText := text + " -- " + mode + " " + part // equal texts would share the changed tree
+			p, err := verdict.Plan(plan.FromText("m.murphi", ownText), verify.NewRequest(option, withoutDeadlock))
 			if err == nil {
 				err = p.Compile()
 			}

@@ -118,7 +118,7 @@ func TestObserverAddsFewStates(t *testing.T) {
 		return r.Result.States
 	}
 	for file, released := range releasedCopies {
-		withoutLeaving := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
+		withoutLeaving := editedFile(t, file, [2]string{"& !has_requested[c] &", "& false &"})
 		now := states(withoutLeaving)
 		before := states(released)
 		if now == 0 || now > before+before/10 {

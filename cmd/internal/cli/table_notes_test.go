@@ -233,7 +233,7 @@ func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	const refusal, defaultJobs = "These results do not compare the locks", "each lock's default job"
 	for args, want := range map[string]string{
-		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s":                refusal,
+		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s":                defaultJobs, // ttl needs its job's time
 		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 20s --job-time 15s": "",
 		"ttl redlock --ttl 30s --timing bounded --faults pause=1 --max-pause 40s":                defaultJobs, // both are UNSAFE
 		"ttl zkqueue --ttl 30s --pause 25s":                                                      defaultJobs, // ttl has a job of 0s

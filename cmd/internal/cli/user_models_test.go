@@ -139,7 +139,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		{skew, "SKEW 2sec", "the units are"},
 		{`rule "Work"`, "rule Work", `rule "Work"`},
 		{"version := version + 1;", "version += 1;", "x := x + 1"},
-		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 65), test it first"},
+		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 66), test it first"},
 	} {
 		got := clitest.Run(t, "check", editedFile(t, clitest.HeartbeatFile, [2]string{c[0], c[1]}))
 		if got.Exit != cli.ExitUsage || strings.Count(got.Err, "error:") != 1 || !strings.Contains(got.Err, c[2]) {

@@ -58,7 +58,7 @@ func TestLeavingNeitherStarvesNorDeadlocks(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	faults := effort.Size([]string{"none"}, []string{"none", "crash=1"}, []string{"none", "crash=1"}, []string{"none", "crash=1", "crash", "pause=1"})
 	for _, file := range clitest.StarterFiles {
-		stays := editedFile(t, file, [2]string{"& !has_requested[c]", "& false"})
+		stays := editedFile(t, file, [2]string{"& !has_requested[c] &", "& false &"})
 		for _, question := range []string{"--fair --property starvation-freedom", "--deadlock stuck --property no-deadlock", "--property no-deadlock"} {
 			for _, list := range faults {
 				flags := append(strings.Fields(question), "--faults", list, "--quiet")

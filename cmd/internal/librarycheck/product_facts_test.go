@@ -52,7 +52,7 @@ func TestProductFacts(t *testing.T) {
 		{"azure --faults loss=1 --renew 29s" + timed, ""},
 		{"hazelcast --faults loss", "no-stale-write"},
 		{"hazelcast --faults loss=1" + timed, ""},
-		{"dynamodb --faults loss" + timed, ""},
+		{"dynamodb --faults loss" + timed, "no-stale-write"}, // it has no margin for latency
 		{"dynamodb --faults delay=2 --max-delay 21s" + timed, "no-stale-write"},
 
 		// A late release frees another hold only if its own lease has expired.
@@ -122,7 +122,7 @@ func TestProductWording(t *testing.T) {
 		{"k8s --faults none --lease-duration 15500ms", "rounds LeaseDuration down to 15s", "miss renewals"},
 		{"row-lease --faults pause", "FOR SHARE", "plain-check"},
 		{"mysql --faults reap --guard same-session", "MySQL", "PostgreSQL"},
-		{"mongodb --index none", "lock's name (re-checked: no-stale-write holds without faults", "re-checked: SAFE"},
+		{"mongodb --index none", "lock's name (re-checked: no-stale-write holds without faults", "lock's name (re-checked: SAFE"},
 		{"mongodb --index none --faults none", "Would stop: --index unique", "a fault still"},
 		{"etcd --hits waiters --faults pause", "Restricted: faults never hit a holder", "UNSAFE"},
 		{"redlock-pause-after-check --nodes 3 --extend owner", "Restricted: no pause after the extension", "UNSAFE"},

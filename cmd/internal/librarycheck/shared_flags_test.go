@@ -201,7 +201,7 @@ func TestStorageThatAcceptsNoWriteIsVacuous(t *testing.T) {
 	for comparison, want := range map[string]cli.Exit{">= newest": 0, "<= newest": cli.ExitIncomplete} {
 		file := tempFileWith(t, "lock.murphi", strings.Replace(withoutRefusals, ">= newest", comparison, 1))
 		for _, command := range []string{"check", "compare"} {
-			got := clitest.Run(t, command, file, "--fencing", "--fail-on", "vacuous")
+			got := clitest.Run(t, command, file, "--fencing", "--workload", "write", "--fail-on", "vacuous")
 			text := strings.Join(strings.Fields(got.Out), " ")
 			vacuous := strings.Contains(text, "storage never accepts a write") && !strings.Contains(text, "is good")
 			if (got.Exit == 0) != (want == 0) || vacuous != (want != 0) {

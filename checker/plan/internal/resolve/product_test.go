@@ -30,7 +30,7 @@ func TestAFixedIntervalIsNeverShortened(t *testing.T) {
 		{"ttl-watchdog", "2s", "2s", false},
 	} {
 		p := plantest.Must(planOf(c.lock, request.Request{Timed: true, Params: map[string]string{"renew": c.given}}))
-		p = plantest.Must(p.Replan(p.Request))
+		p = plantest.Must(p.Target.Plan(p.Request))
 		renew, _ := p.DurationOf("renew")
 		notes := strings.Count(strings.Join(p.Request.Origins, "\n"), "has this setting")
 		if renew.Text != c.want || notes > 1 || (notes == 1) != c.isNoted || p.Settings.Params["renewal"] != "checked" {
