@@ -197,7 +197,10 @@
   murphi: {replace: [["t >= $highest", "t > $highest"]]}
   go: {replace: [[$check, "w.Token > s.Highest"]]}
   checks:
-    - {flags: --fencing --faults pause}
+    - {flags: --fencing --faults pause, except: [default]}
+    # A fenced read uses the token too.
+    - {flags: --fencing --faults pause, violates: no-wrong-refusal, warns: no-stale-write, only: [default]}
+    - {flags: --fencing --faults pause --workload write, only: [default]}
     - {flags: --fencing --faults delay, violates: no-wrong-refusal, needs: [overtaking]}
     # A restart can lose several grants, so a new holder gets a lower token than an old one that has yet to write.
     - {flags: --fencing --faults restart --property no-stale-write, violates: no-stale-write, only: [ttl]}

@@ -146,7 +146,7 @@ starters:
       begin_work: "Phase: phaseWorking"
       grant: "s.Observer.Grant(c)"
       write: "runs(s, phaseWorking) && !inFlight(s)"
-      new_write: "lockWrite{Token: s.Client[c].Token, Stamp: s.Observer.Stamp(c)}"
+      new_write: "lockWrite{Pending: true, Token: s.Client[c].Token, Stamp: s.Observer.Stamp(c)}"
       check: "w.Token >= s.Highest"
       remember: "s.Highest = w.Token"
       accept: "s.Observer.Accept(w.Stamp, data)"
