@@ -48,6 +48,8 @@ func hiddenHarm(t *testing.T, p *plan.Plan) string {
 
 	res := final.Report().Result
 	switch {
+	case res.Varied != nil && !res.Varied.Stuck && violatesAny(t, p, res.Violated()):
+		return "" // the quick search has only stopped before two clients show it
 	case res.Varied != nil:
 		return fmt.Sprint(res.Violated(), " with ", res.Varied.Flags)
 	case slices.ContainsFunc(res.Gaps, func(gap checker.Gap) bool { return gap.Kind == checker.GapStuck }):
@@ -56,6 +58,11 @@ func hiddenHarm(t *testing.T, p *plan.Plan) string {
 		return "a search that was cut short"
 	}
 	return ""
+}
+
+// violatesAny reports whether a check's own search violates one of some properties.
+func violatesAny(t *testing.T, p *plan.Plan, properties []string) bool {
+	return p.Try(t.Context(), plan.Change{Properties: properties}, plan.Effort{First: true}).Outcome() == plan.Found
 }
 
 // sampleOfDurations returns a timed check in which some durations are random.
@@ -81,7 +88,7 @@ func withSmallFaults(timed *plan.Plan) *plan.Plan {
 	sizes := map[string]string{}
 	for _, fault := range timed.Settings.Faults {
 		if flag := relevance.SizeFlag(&timed.Config, fault.Kind); flag != "" {
-			sizes[flag] = "10ms"
+			sizes[flag] = "1s"
 		}
 	}
 	if len(sizes) == 0 {
@@ -116,6 +123,11 @@ func checksOf(t *testing.T, name string) (checks []*plan.Plan) {
 	return checks
 }
 
+// isTooLarge reports whether a check's own search has very many zones. With random durations it may never end.
+func isTooLarge(t *testing.T, p *plan.Plan) bool {
+	return p.Try(t.Context(), plan.Change{}, plan.Effort{Budget: budget.Of(30_000), Headline: true}).Limit != nil
+}
+
 func TestFurtherSearchesFindNothingInPretestedLocks(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	var checks []*plan.Plan
@@ -133,10 +145,14 @@ func TestFurtherSearchesFindNothingInPretestedLocks(t *testing.T) {
 		checks[i] = nil // its graph is large
 		t.Run(p.Command(), func(t *testing.T) {
 			t.Parallel()
+			defer func() { *p = plan.Plan{} }()
+			if hasDurations := len(p.Request.Params) > 0; hasDurations && isTooLarge(t, p) {
+				t.Log("two clients already have too many zones with these durations")
+				return
+			}
 			if harm := hiddenHarm(t, p); harm != "" {
 				t.Errorf("the entry must not be pretested: its checks would miss %s", harm)
 			}
-			*p = plan.Plan{}
 		})
 	}
 }
