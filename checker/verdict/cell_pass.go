@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verdict/pretested"
 )
 
 // A cell's search stops soon after its violation. If the table accepts that violation, it must not pass
@@ -95,7 +96,7 @@ func (c *Cell) searchStuckLock() []FollowUp {
 		req.Properties = c.goals
 		req.Invariants = nil
 		req.MaxStates = cmp.Or(c.GivenStates, budget.CellHarm.States)
-	} else if p := c.planFor(req); p != nil && !triesStuckLock(p) {
+	} else if p := c.planFor(req); p != nil && pretested.Covers(p) {
 		return nil
 	}
 	req.MustRecover = true
