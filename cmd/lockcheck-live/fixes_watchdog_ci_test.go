@@ -17,7 +17,7 @@ var watchdogFixes = []fixTrial{
 	{"ShedLock: a watchdog", tryKeepAlive, []string{
 		"KeepAliveLockProvider renews at half of lockAtMostFor, which must be 30s or more. It checks the owner only with safeUpdate.",
 		"turn on safeUpdate and, if lockAtMostFor is 30s or more, renew the lease with KeepAliveLockProvider",
-		"if lockAtMostFor is 30s or more, renew the lease with KeepAliveLockProvider",
+		"use KeepAliveLockProvider, which renews a lockAtMostFor of 30s or more",
 		"a heartbeat moves lock_until, if locked_by is still the holder's and lock_until has not passed",
 	}},
 	{"Spring: your own renewals", trySpringRenewals, []string{
