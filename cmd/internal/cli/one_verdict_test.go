@@ -90,15 +90,23 @@ func worstCasesOf(t *testing.T, r sharedRequest) map[string]worstCase {
 	timing := map[bool]string{true: "bounded", false: "any"}[r.isTimed]
 	params := plantest.Must(json.Marshal(r.params))
 	suite := filepath.Join(t.TempDir(), "suite.yaml")
+	protocol := r.lock
+	if filepath.Ext(protocol) != "" { // a suite's paths start from its own folder
+		protocol = plantest.Must(filepath.Abs(protocol))
+	}
 	text := fmt.Sprintf("version: 1\nchecks: [{name: a, protocol: %q, faults: %q, timing: %s, expect: any, params: %s, durations: %s}]",
-		r.lock, r.faults, timing, plantest.Must(json.Marshal(r.without(durationFlags...))), plantest.Must(json.Marshal(r.only(durationFlags...))))
+		protocol, r.faults, timing, plantest.Must(json.Marshal(r.without(durationFlags...))), plantest.Must(json.Marshal(r.only(durationFlags...))))
 	if err := os.WriteFile(suite, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	type comparison struct {
 		Checks []struct{ Result clitest.Result }
 	}
-	all["a suite"] = ofResult(decoded[comparison](t, clitest.Run(t, "compare", suite, "--no-cache", "--format", "json").Out).Checks[0].Result)
+	compared := clitest.Run(t, "compare", suite, "--no-cache", "--format", "json")
+	if compared.Exit == cli.ExitUsage {
+		t.Fatalf("%s: %s", text, compared.Err)
+	}
+	all["a suite"] = ofResult(decoded[comparison](t, compared.Out).Checks[0].Result)
 
 	explained := decoded[struct {
 		Verdict  string
