@@ -283,5 +283,5 @@ func TestCodeMarksItsLanguagesAndKeepsItsChoices(t *testing.T) {
 	b.click(`[data-tab="race"]`)
 	b.chooseLock("redisson")
 	b.click(`[data-tab="code"]`)
-	b.until(chosen + ` === "redisson java"`)
+	b.until(chosen + ` === "redisson python"`)
 }
