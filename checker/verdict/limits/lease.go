@@ -112,7 +112,7 @@ func (o *Oracle) shortestLease() report.Lease {
 	if !l.valid(near) { // it was rounded down to the option's unit
 		near++
 	}
-	found := l.find(sweep.NearFirst, 1, near, max(last, near), false, false)
+	found := l.find(sweep.NearInStrides, 1, near, max(last, near), false, false)
 	if found.Open || !found.HasSafe {
 		return report.Lease{Undecided: found.Open, Longest: d.Dimension.Text(l.value(found.hi))}
 	}

@@ -12,6 +12,8 @@
 // about their neighbours.
 package sweep
 
+import "math/bits"
+
 // Answer is what is known of one value.
 type Answer uint8
 
@@ -69,17 +71,34 @@ type Flip struct {
 // Strategy is the order in which a search tries values.
 type Strategy uint8
 
-// The strategies.
+// The strategies. All but NearFirst are for durations in milliseconds. Once they have an answer on each
+// side, they prefer multiples of 1000 and 100 and the values just below them, where limits usually are.
 const (
 	// EndFirst tries the far end second, which is all where nothing changes. Its first
 	// step is half the distance from the safe end.
 	EndFirst Strategy = iota
 	// NearFirst tries the far end last, which is less where the change is near.
 	NearFirst
-	// RoundFirst doubles the distance from lo, and then prefers multiples of 1000 and 100
-	// and the values just below them, where limits usually are.
+	// RoundFirst doubles the distance from lo.
 	RoundFirst
+	// NearInStrides is NearFirst without the steps that are tiny compared with the first value.
+	NearInStrides
 )
+
+// firstStride returns the distance between the first value and the next. Each further one is twice as far.
+func (s Strategy) firstStride(lo, near int) int {
+	switch s {
+	case EndFirst:
+		return max((near-lo)/2, 1)
+	case RoundFirst:
+		return max(near-lo, 1)
+	case NearInStrides:
+		size := max(near, -near)
+		return 1 << bits.Len(uint(size/16))
+	default:
+		return 1
+	}
+}
 
 // Search finds the change between lo and hi; no value between them is refused.
 // If grows is set, values beyond an unsafe one are unsafe too, else those
@@ -116,14 +135,7 @@ func (s Strategy) Search(lo, hi, near int, grows bool, ask Asker) Flip {
 			return f
 		}
 	}
-	stride, grids := 1, []int{1}
-	switch s {
-	case EndFirst:
-		stride = max((near-lo)/2, 1)
-	case RoundFirst:
-		stride, grids = max(near-lo, 1), []int{1000, 100, 1}
-	}
-	for i := near + away*stride; !f.Open && (i-end)*away < 0; i = near + (i-near)*2 {
+	for i := near + away*s.firstStride(lo, near); !f.Open && (i-end)*away < 0; i = near + (i-near)*2 {
 		if try(i) != (away < 0) {
 			break
 		}
@@ -132,16 +144,23 @@ func (s Strategy) Search(lo, hi, near int, grows bool, ask Asker) Flip {
 		try(end)
 	}
 	open := func() bool { return f.HasSafe && f.HasUnsafe && !f.Open && f.Unsafe-f.Safe > 1 }
+	if s == RoundFirst && open() { // the first value may be the limit itself
+		try(f.Unsafe - 1)
+	}
+	grids := []int{1000, 100, 1}
+	if s == NearFirst {
+		grids = []int{1}
+	}
 	for _, grid := range grids {
-		if s == RoundFirst && open() {
-			try(f.Unsafe - 1)
-		}
 		for open() {
 			first, last := (f.Safe-lo)/grid+1, (f.Unsafe-1-lo)/grid // the grid points in between
 			if first > last {
 				break
 			}
 			try(lo + (first+last)/2*grid)
+		}
+		if endsOnGrid := (f.Unsafe-lo)%grid == 0; endsOnGrid && open() {
+			try(f.Unsafe - 1)
 		}
 	}
 	return f
