@@ -4,7 +4,6 @@
 package disk
 
 import (
-	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -14,6 +13,8 @@ import (
 	"runtime/debug"
 	"sync"
 	"time"
+
+	"github.com/cespare/xxhash/v2"
 
 	"lockcheck/checker/visited"
 )
@@ -120,7 +121,7 @@ var buildID = sync.OnceValue(func() string {
 		return "unknown"
 	}
 	defer func() { _ = f.Close() }()
-	h := sha256.New()
+	h := xxhash.New() // SHA-256 would take a tenth of a short command's time
 	if _, err := io.Copy(h, f); err != nil {
 		return "unknown"
 	}
