@@ -55,6 +55,7 @@ type Setting struct {
 	Address *Key
 	Part    *Part
 	Job     string // the scheduled job or serverless function that it belongs to
+	Route   Route  // to its value, in YAML
 
 	// Whole is the address of the enclosing list or string, which a later file replaces
 	// as one value. It is nil if there is none.
@@ -113,6 +114,7 @@ type Document struct {
 	HasSample bool
 	Includes  []Include      // in file order
 	Creations []*Creation    // likewise
+	Routes    []Route        // to the anchored scalars, whether or not they are settings
 	Locks     []*LockCall    // of all products, in file order
 	Uncovered []UncoveredUse // likewise
 	// Foreign names the language of code whose comments and strings were only guessed.
@@ -197,7 +199,7 @@ func (p *parser) add(at place, line int, value string, kind Kind) *Setting {
 	}
 	s := Setting{
 		Key: at.key, Value: strings.Trim(value, " \t\n\"'"), Line: at.line(line), Kind: kind,
-		Address: at.address, Part: at.part, Job: at.job, Whole: at.whole,
+		Address: at.address, Part: at.part, Job: at.job, Whole: at.whole, Route: at.route,
 	}
 	if kind == Literal {
 		at.noteProfile(s.Value, line)

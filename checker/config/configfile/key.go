@@ -142,6 +142,7 @@ type place struct {
 	key, address, whole *Key
 	part                *Part
 	job                 string
+	route               Route
 
 	offset int  // lines before the embedded document
 	inline bool // the embedded document is a quoted string on line offset

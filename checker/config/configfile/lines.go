@@ -1,6 +1,9 @@
 package configfile
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 var (
 	section  = pattern(`^\[+([^\]]*)\]+$`)
@@ -110,6 +113,7 @@ type word struct {
 	text   string
 	line   int
 	inList bool
+	route  Route // of such an item
 }
 
 var templated = pattern(`\{\{.*?\}\}|<%.*?%>`)
@@ -147,11 +151,12 @@ func (p *parser) arguments(args []word, at place) {
 		case !strings.HasPrefix(key, "-"):
 			continue
 		case i+1 < len(args) && !strings.HasPrefix(strings.TrimLeft(args[i+1].text, `"'`), "-"):
-			value = args[i+1].text
+			value, arg.route = args[i+1].text, args[i+1].route
 		default:
 			value = "true"
 		}
 		below := at.below(withoutEarlierValue(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-")))
+		below.route = cmp.Or(arg.route, at.route)
 		if below.address != at.address {
 			below.address.inList = arg.inList
 		}

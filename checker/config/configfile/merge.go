@@ -1,7 +1,7 @@
 package configfile
 
 import (
-	"slices"
+	"cmp"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -9,7 +9,8 @@ import (
 // A pair is an entry of a mapping.
 type pair struct {
 	key, value *yaml.Node
-	from       []*yaml.Node // the mappings that it was merged through
+	merge      *yaml.Node   // the "<<" that brings it into the mapping, if any
+	anchor     string       // of the mapping that it then comes from
 	shadows    []*yaml.Node // the merged values that it replaces
 	rival      int          // see [Setting.Rival]
 }
@@ -20,7 +21,7 @@ func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 	var merged []*yaml.Node
 	own := map[string]int{}
 	beforeMerge := 0
-	mergeLine := 0
+	var mergeKey *yaml.Node
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		switch key, value := dereference(n.Content[i]), dereference(n.Content[i+1]); {
 		case !p.visit(key, at):
@@ -38,7 +39,7 @@ func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 		default:
 			merged = append(merged, value)
 		}
-		beforeMerge, mergeLine = len(all), at.line(n.Content[i].Line)
+		beforeMerge, mergeKey = len(all), n.Content[i]
 	}
 	at.depth++
 	for _, source := range merged {
@@ -49,7 +50,7 @@ func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 			continue
 		}
 		for _, entry := range p.pairs(source, at) {
-			entry.from = append(slices.Clip(entry.from), source)
+			entry.merge, entry.anchor = mergeKey, cmp.Or(entry.anchor, source.Anchor)
 			j, overridden := own[entry.key.Value]
 			if !overridden {
 				own[entry.key.Value], all = len(all), append(all, entry)
@@ -57,7 +58,7 @@ func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 			}
 			all[j].shadows = append(all[j].shadows, entry.value)
 			if mine, theirs := dereference(all[j].value), dereference(entry.value); j < beforeMerge && (isCollection(mine) || mine.Value != theirs.Value) {
-				all[j].rival = mergeLine // Helm lets a later merge win
+				all[j].rival = at.line(mergeKey.Line) // Helm lets a later merge win
 			}
 		}
 	}

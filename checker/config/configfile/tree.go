@@ -70,9 +70,6 @@ func (p *parser) node(n *yaml.Node, at place) {
 	switch n.Kind {
 	case yaml.MappingNode:
 		s.IsBare = len(n.Content) == 0
-		if at.isService() {
-			s.Program = p.program(n, at)
-		}
 		if at.xml {
 			at = at.item(itemName(n))
 		}
@@ -95,6 +92,9 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 	for _, pair := range pairs {
 		fields[strings.TrimPrefix(strings.ToLower(pair.key.Value), "parameter")] = dereference(pair.value)
 	}
+	if at.isService() {
+		p.Settings[len(p.Settings)-1].Program = p.program(fields, at) // the mapping's own setting
+	}
 	inner := at
 	if kind := fields["type"]; kind != nil && strings.HasPrefix(kind.Value, "AWS::") { // says more than the resource's name
 		inner.key = at.key.below(kind.Value)
@@ -104,16 +104,22 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 	}
 	seen := map[[2]string]int{}
 	for _, pair := range pairs {
-		start, below := len(p.Settings), inner.below(pair.key.Value)
-		if value := dereference(pair.value); value.Kind == yaml.MappingNode && below.address != nil {
-			name := [2]string{pair.key.Value}
+		key, value := pair.key, dereference(pair.value)
+		below := p.enter(pair.value, inner.through(pair).below(key.Value))
+		if isDeclared := key.Value == "value" || key.Value == "default" && fields["value"] == nil; isDeclared {
+			at.route = below.route // see declaration
+		}
+		if value.Kind == yaml.MappingNode && below.address != nil {
+			name := [2]string{key.Value}
 			if at.xml {
 				name[1] = itemName(value)
 			}
 			below.address.repeat = seen[name]
 			seen[name]++
 		}
-		switch key, value := pair.key, dereference(pair.value); {
+
+		start := len(p.Settings)
+		switch {
 		case key.Value == SampleKey:
 			p.HasSample = true
 		case isCollection(key), key.Value == "Ref": // {{ .Values.ttl }}, and CloudFormation
@@ -133,7 +139,8 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 		for _, shadow := range pair.shadows {
 			end := len(p.Settings)
 			p.node(shadow, below)
-			p.Shadowed, p.Settings = append(p.Shadowed, p.Settings[end:]...), p.Settings[:end]
+			p.Shadowed = append(p.Shadowed, p.Settings[end:]...)
+			p.Settings = p.Settings[:end]
 		}
 	}
 	p.declaration(fields, at)
@@ -145,7 +152,8 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
 	if name := cmp.Or(fields["name"], fields["key"], fields["option"]); name != nil && !isCollection(name) {
 		outer := at.key
-		if at.key = outer.below(name.Value); at.cut {
+		at.key = outer.below(name.Value)
+		if at.cut {
 			at.key.cutBelow(outer)
 		}
 		if !at.address.endsWith(name.Value) { // the item of a list already has the name
@@ -221,6 +229,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 	var args []word
 	seen := map[string]int{}
 	for i, item := range n.Content {
+		at := p.enter(item, at)
 		switch value := dereference(item); {
 		case isCollection(value) || strings.Contains(value.Value, "\n"):
 			name, list := itemName(value), at
@@ -241,7 +250,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 		default:
 			at.noteProfile(value.Value, value.Line)
 			for _, w := range words(value.Value, value.Line) {
-				w.inList = true
+				w.inList, w.route = true, at.route
 				args = append(args, w)
 			}
 		}
@@ -250,11 +259,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 }
 
 // program returns what a service runs, or "".
-func (p *parser) program(service *yaml.Node, at place) string {
-	fields := map[string]*yaml.Node{}
-	for _, pair := range p.pairs(service, at) {
-		fields[pair.key.Value] = dereference(pair.value)
-	}
+func (p *parser) program(fields map[string]*yaml.Node, at place) string {
 	if fields["image"] == nil && fields["build"] == nil {
 		return ""
 	}

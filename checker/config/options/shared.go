@@ -35,12 +35,6 @@ func (s *Settings) Uses(given []File) (all []Use) {
 	if err != nil {
 		return nil
 	}
-	routes := map[*file][]configfile.Route{}
-	for _, f := range r.files {
-		if !f.Code {
-			routes[f] = configfile.Routes(f.text)
-		}
-	}
 	for _, c := range atMost(maxValues, v.kept) {
 		if !c.isValid() || c.isExtension() {
 			continue
@@ -49,7 +43,7 @@ func (s *Settings) Uses(given []File) (all []Use) {
 		if c.definition.Setting != nil || c.Expression != nil && c.Expression.Name != "" {
 			v.shareDefinition(c, &u)
 		} else {
-			v.shareAnchor(c, routes[c.in], &u)
+			v.shareAnchor(c, &u)
 		}
 		if u.Shared != "" || c.uses() != nil {
 			all = append(all, u)
@@ -112,20 +106,12 @@ func (v *view) hasOtherUse(c candidate, definition report.Source, references *re
 }
 
 // shareAnchor fills in the use of an anchored value, unless it sets this option wherever it occurs.
-func (v *view) shareAnchor(c candidate, routes []configfile.Route, u *Use) {
-	i := configfile.RouteOf(routes, c.Setting)
-	if i < 0 {
-		return
-	}
-	own := routes[i]
-	routes = slices.DeleteFunc(slices.Clone(routes), func(r configfile.Route) bool { return r.Scalar != own.Scalar })
-	checked := map[int]bool{}
-	for _, d := range atMost(maxValues, v.kept) {
-		if j := configfile.RouteOf(routes, d.Setting); j >= 0 && d.in == c.in && d.option == c.option {
-			checked[j] = true
-		}
-	}
-	if len(checked) == len(routes) {
+func (v *view) shareAnchor(c candidate, u *Use) {
+	own := c.Route
+	settings := filter(v.kept, func(d candidate) bool { return d.option == c.option })
+	isChecked := setOf(settings, func(d candidate) configfile.Route { return d.Route })
+	isOtherUse := func(r configfile.Route) bool { return r.Node == own.Node && !isChecked[r] }
+	if !slices.ContainsFunc(c.in.Routes, isOtherUse) {
 		return
 	}
 	u.Shared, u.Anchors = "&"+own.Anchor, own.Via == nil
@@ -133,7 +119,7 @@ func (v *view) shareAnchor(c candidate, routes []configfile.Route, u *Use) {
 		return
 	}
 	u.At.Line, u.At.Column = own.Via.Line, own.Via.Column
-	if own.Via.Alias == own.Scalar && own.Scalar.Value == c.Value {
+	if own.Via.Alias == own.Node && own.Node.Value == c.Value {
 		u.Text = "*" + own.Via.Value
 	}
 }

@@ -49,6 +49,9 @@ func TestUses(t *testing.T) {
 		yaml("leaseDuration: ${LEASE_DURATION}\nretryPeriod: ${T}", "T 2:14 ${T}").and("b.env", "LEASE_DURATION=9s\nT=1s"),
 		yaml("t: &t 9s\nleaseDuration: *t\nretryPeriod: 1s", "&t 2:16 *t"),
 		yaml("t: &t 9s\nleaseDuration: {default: *t}", "&t 2:26 *t"),
+		yaml("t: &t 9s\nargs:\n- --lease-duration\n- *t", "&t 4:3 *t"),
+		yaml("leaseDuration: &t 9s\nargs: [*t]", "&t 1:0 anchors"),
+		yaml("a.yml: |\n  t: &t 9s\n  leaseDuration: *t", ""),
 		one(k8s, "a.yml#c", "a: &a 9s\nb: &b {leaseDuration: *a}\nc: *b", "&a 3:4"),
 		one(k8s, "a.yml#c", "a: &a {leaseDuration: 9s}\nb: &b {<<: *a}\nc: *b", "&a 3:4"),
 	} {
