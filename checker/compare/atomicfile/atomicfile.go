@@ -113,7 +113,9 @@ func RequireUnchanged(name string, before fs.FileInfo) error {
 	if err != nil || !now.Mode().IsRegular() {
 		return nil // there is nothing to lose
 	}
-	if before == nil || !os.SameFile(before, now) || now.Size() != before.Size() || !now.ModTime().Equal(before.ModTime()) {
+	isSameFile := before != nil && os.SameFile(before, now)
+	isUnchanged := isSameFile && now.Size() == before.Size() && now.ModTime().Equal(before.ModTime())
+	if !isUnchanged {
 		return fmt.Errorf("%s has changed since it was read, so it was not updated; repeat the command", name)
 	}
 	return nil

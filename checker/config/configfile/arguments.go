@@ -27,7 +27,8 @@ func (c *source) argumentsAt(open int) (list argumentList) {
 	for _, item := range items {
 		arg := c.argument(item)
 		list.direct = append(list.direct, arg)
-		list.spread = list.spread || c.isSpread(item)
+		_, isSpread := c.spreadValue(item)
+		list.spread = list.spread || isSpread
 		if arg.name == "" && !list.spread {
 			list.positional = append(list.positional, item)
 		}
@@ -76,11 +77,6 @@ func (c *source) argument(item span) argument {
 		return argument{first.unquoted(), span{item.start + 2, item.end}}
 	}
 	return argument{value: item}
-}
-
-func (c *source) isSpread(item span) bool {
-	_, isSpread := c.spreadValue(item)
-	return isSpread
 }
 
 // maxOptionDepth is the number of levels of lists and objects in which options are looked for.

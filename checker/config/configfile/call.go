@@ -103,11 +103,11 @@ func (c *source) declaresUnit(name string) bool {
 		typeFollows := c.at(i+1).is(":") && c.at(i+2).is("TimeUnit") // Kotlin and Scala
 		return typeFollows || c.at(i-1).is("TimeUnit")
 	}
-	return c.fileHas("unit "+name, func() bool { return slices.ContainsFunc(c.tokensByName()[name], hasType) })
+	return c.hasUse(name, "as a unit", hasType)
 }
 
 // declaresFunctionNamed reports whether the file declares a function or method of that name.
 func (c *source) declaresFunctionNamed(name string) bool {
 	declares := func(i int) bool { return c.at(i+1).is("(") && !c.at(i-1).is(".") && c.opensParameters(i+1) }
-	return c.fileHas("function "+name, func() bool { return slices.ContainsFunc(c.tokensByName()[name], declares) })
+	return c.hasUse(name, "in a declaration", declares)
 }

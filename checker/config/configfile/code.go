@@ -182,8 +182,8 @@ func (c *source) setting(i int, key *Key, in bracket) {
 }
 
 func (c *source) assign(a assignment) {
-	c.assignments, c.byToken[a.token] = append(c.assignments, &a), &a
-	c.byKey[a.key] = &a
+	c.assignments = append(c.assignments, &a)
+	c.byToken[a.token], c.byKey[a.key] = &a, &a
 	// The first argument of a call also counts as the value of a setter with the call's name.
 	// An inner assignment comes later, and is the one that names the argument.
 	c.valueKeys[a.value.start] = a.key
@@ -263,7 +263,8 @@ func (c *source) addAssignments() {
 		at = at.item(at.job)
 		for _, key := range a.key.last(min(maxCodeKeys, a.key.level()-c.file.key.level())) {
 			key.cut = key.cut || c.file.cut
-			if at.cut = key.cut; !at.address.endsWith(key.Name) { // the label of "ttl = 5" is its key too
+			at.cut = key.cut
+			if !at.address.endsWith(key.Name) { // the label of "ttl = 5" is its key too
 				at = at.item(key.Name)
 			}
 		}

@@ -2,7 +2,6 @@ package configfile
 
 import (
 	"slices"
-	"sync"
 
 	"lockcheck/specs"
 )
@@ -11,23 +10,13 @@ import (
 // follows such an object through one variable.
 
 // lockCreators returns the catalogue's calls by the methods that create their receiver.
-var lockCreators = sync.OnceValue(func() map[string]*knownCall {
-	byName := map[string]*knownCall{}
-	for _, call := range specs.Calls() {
-		for _, name := range call.CreatedBy {
-			if byName[name] == nil {
-				byName[name] = entryOf(call)
-			}
-		}
-	}
-	return byName
-})
+var lockCreators = indexOf(specs.Calls, func(call *specs.Call) []string { return call.CreatedBy })
 
 // examineCreator adds the lock object that the call at i returns, if its function leaves it to other
 // code to acquire it, as in runLocked(lock, job) or Kotlin's lock.withLock { }. A plain call has been
 // read, and the file acquires a field or a global elsewhere.
 func (f *lockFinder) examineCreator(i int) {
-	known, open := lockCreators()[f.at(i).text], f.argumentsAfter(i)
+	known, open := entryOf(lockCreators()[f.at(i).text][0]), f.argumentsAfter(i)
 	isMethodCall := open >= 0 && f.at(i-1).is(".")
 	if !isMethodCall || !f.isMentioned(known) || f.tracer().matches(f.chainTo(i), known.others()) {
 		return

@@ -1,7 +1,5 @@
 package configfile
 
-import "slices"
-
 // A file with lock calls may have further values that are named like a lease. An unknown function
 // may be a wrapper that passes one to a lock. This file recognizes those that surely reach none.
 
@@ -9,15 +7,12 @@ import "slices"
 // setting is an argument of another library, of a message or of a lock that is never acquired. Or it
 // is a constant that only those use, or that a lock gets as something else, such as the time to wait.
 func (d Document) IsNoLease(s *Setting, call *LockCall) bool {
-	return d.flow != nil && d.flow.isNoLease(s, entryOf(call.Spec))
-}
-
-func (f *lockFinder) isNoLease(s *Setting, known *knownCall) bool {
-	a := f.byKey[s.Key]
-	if a == nil {
+	f := d.flow
+	if f == nil || f.byKey[s.Key] == nil {
 		return false
 	}
 
+	a, known := f.byKey[s.Key], entryOf(call.Spec)
 	switch {
 	case f.at(a.token + 1).is("("): // an argument by position, or a setter
 		// Django's lock has a version where that of redis-py has its lease.
@@ -32,14 +27,13 @@ func (f *lockFinder) isNoLease(s *Setting, known *knownCall) bool {
 
 // isOtherConstant reports whether each use of a name is an argument that is no lease.
 func (f *lockFinder) isOtherConstant(a *assignment, known *knownCall) bool {
-	name := f.at(a.token).text
 	mayReachLock := func(i int) bool {
 		open := f.callAround(f.parents[i])
 		lease, isOwn := f.ownBrackets[open]
 		isOtherArgument := isOwn && (i < lease.start || i >= lease.end)
 		return i != a.token && !isOtherArgument && !f.isOtherCall(open, known)
 	}
-	return !f.fileHas("lease in "+name, func() bool { return slices.ContainsFunc(f.tokensByName()[name], mayReachLock) })
+	return !f.hasUse(f.at(a.token).text, "as a lease", mayReachLock)
 }
 
 // isOtherCall reports whether the bracket at open belongs to a call that acquires none of the product's locks.

@@ -1,6 +1,7 @@
 package configfile
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -65,30 +66,37 @@ const (
 // A knownCall is an entry of the catalogue, with its patterns.
 type knownCall struct {
 	*specs.Call
-	owner, others func() *regexp.Regexp   // they return nil if the entry has none
+	owner, others func() *regexp.Regexp   // they match nothing if the entry has none
 	clientOwners  []func() *regexp.Regexp // of its Clients
 }
 
 // knownCalls returns the catalogue's calls by name.
-var knownCalls = sync.OnceValue(func() map[string][]*knownCall {
-	optional := func(expr string) func() *regexp.Regexp {
-		if expr == "" {
-			return func() *regexp.Regexp { return nil }
-		}
-		return pattern(expr)
-	}
-	byName := map[string][]*knownCall{}
+var knownCalls = indexOf(callsWithPatterns, func(known *knownCall) []string { return known.Names })
+
+func callsWithPatterns() (all []*knownCall) {
+	const nothing = `[^\s\S]`
 	for _, call := range specs.Calls() {
-		known := &knownCall{Call: call, owner: optional(call.Owner), others: optional(call.Others)}
+		known := &knownCall{Call: call, owner: pattern(cmp.Or(call.Owner, nothing)), others: pattern(cmp.Or(call.Others, nothing))}
 		for _, client := range call.Clients {
 			known.clientOwners = append(known.clientOwners, pattern(client.Owner))
 		}
-		for _, name := range call.Names {
-			byName[name] = append(byName[name], known)
-		}
+		all = append(all, known)
 	}
-	return byName
-})
+	return all
+}
+
+// indexOf returns a list of the catalogue by each name of its items, which it indexes on first use.
+func indexOf[T any](list func() []T, namesOf func(T) []string) func() map[string][]T {
+	return sync.OnceValue(func() map[string][]T {
+		byName := map[string][]T{}
+		for _, item := range list() {
+			for _, name := range namesOf(item) {
+				byName[name] = append(byName[name], item)
+			}
+		}
+		return byName
+	})
+}
 
 func entryOf(spec *specs.Call) *knownCall {
 	entries := knownCalls()[spec.Names[0]]

@@ -71,12 +71,10 @@ func (f *lockFinder) hasForm(site callSite, known *knownCall, form specs.Options
 // showsStrictVersion reports whether the file calls the method that a client's earlier versions lack,
 // and does not ask for their behaviour.
 func (f *lockFinder) showsStrictVersion(client *specs.Client, owner *regexp.Regexp) bool {
-	return f.fileHas("strict version of "+client.Library, func() bool {
-		isLibraryCall := func(i int) bool {
-			return f.at(i-1).is(".") && f.at(i+1).is("(") && f.tracer().matches(f.chainTo(i), owner)
-		}
-		return !f.hasName(client.Unless...) && slices.ContainsFunc(f.tokensByName()[client.ShownBy], isLibraryCall)
-	})
+	isLibraryCall := func(i int) bool {
+		return f.at(i-1).is(".") && f.at(i+1).is("(") && f.tracer().matches(f.chainTo(i), owner)
+	}
+	return !f.hasName(client.Unless...) && f.hasUse(client.ShownBy, "of "+client.Library, isLibraryCall)
 }
 
 // importsOnly reports whether, of all the libraries of a call, the file imports only one.
@@ -92,6 +90,11 @@ func (f *lockFinder) importsOnly(library *regexp.Regexp, known *knownCall) bool 
 		}
 		return found
 	})
+}
+
+// hasUse reports whether one of a name's tokens passes a test, which the phrase tells from other tests.
+func (c *source) hasUse(name, phrase string, test func(token int) bool) bool {
+	return c.fileHas(name+" "+phrase, func() bool { return slices.ContainsFunc(c.tokensByName()[name], test) })
 }
 
 // fileHas searches the file for a fact only once, however many calls ask.

@@ -114,7 +114,7 @@ func (c *source) chainFrom(i int) chain {
 // its variables have. See [specs.Call.Owner].
 func (t *tracer) matches(ch chain, re *regexp.Regexp) bool {
 	t.steps = maxSteps
-	return re != nil && t.follow(ch, re)
+	return t.follow(ch, re)
 }
 
 func (t *tracer) follow(ch chain, re *regexp.Regexp) bool {

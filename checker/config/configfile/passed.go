@@ -196,11 +196,8 @@ func (c *source) isFunctionLiteral(s span) bool {
 
 // isCallback reports whether an expression is a function, or names one that the file declares.
 func (c *source) isCallback(s span) bool {
-	name := c.at(s.start).text
-	isDeclared := func() bool {
-		return slices.ContainsFunc(c.tokensByName()[name], func(i int) bool { return c.at(i - 1).is("function") })
-	}
-	return c.isFunctionLiteral(s) || s.end-s.start == 1 && c.fileHas("callback "+name, isDeclared)
+	isDeclared := c.hasUse(c.at(s.start).text, "as a function", func(i int) bool { return c.at(i - 1).is("function") })
+	return c.isFunctionLiteral(s) || s.end-s.start == 1 && isDeclared
 }
 
 func (r *argumentReader) isLease(name string) bool {
@@ -292,10 +289,8 @@ func IsNumberAmong(text string, values []string) bool {
 // isConstant reports whether an option has a literal value, which no other code replaces.
 func (r *argumentReader) isConstant(arg argument) bool {
 	v, isKnown := r.evaluate(arg.value, 0)
-	isReplaced := r.fileHas("assigned field "+arg.name, func() bool {
-		return slices.ContainsFunc(r.tokensByName()[arg.name], func(i int) bool {
-			return r.at(i-1).is(".") && (r.at(i+1).is("=", ",") || r.at(i+1).updates())
-		})
+	isReplaced := r.hasUse(arg.name, "as an assigned field", func(i int) bool {
+		return r.at(i-1).is(".") && (r.at(i+1).is("=", ",") || r.at(i+1).updates())
 	})
 	return isKnown && v.kind == Literal && !isReplaced
 }

@@ -2,7 +2,6 @@ package configfile
 
 import (
 	"slices"
-	"sync"
 
 	"lockcheck/specs"
 )
@@ -14,15 +13,7 @@ type UncoveredUse struct {
 	Holder  string // see [LockCall]
 }
 
-var uncoveredByName = sync.OnceValue(func() map[string][]*specs.Uncovered {
-	byName := map[string][]*specs.Uncovered{}
-	for _, feature := range specs.AllUncovered() {
-		for _, name := range feature.Names {
-			byName[name] = append(byName[name], feature)
-		}
-	}
-	return byName
-})
+var uncoveredByName = indexOf(specs.AllUncovered, func(feature *specs.Uncovered) []string { return feature.Names })
 
 // addUncoveredUses collects the calls and options that have such a name. An import alone does not count.
 func (f *lockFinder) addUncoveredUses() {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
@@ -109,7 +110,7 @@ func (v *view) doubtHidden(a passed, mayBeLease bool) {
 	l, at := a.lock, a.candidate()
 	switch {
 	case v.flagAnswersFor(l):
-		v.addCaveat("assumed", l.call().place()+": the result assumes that the arguments which lockcheck cannot read change nothing but the lease.")
+		v.addCaveat(report.CaveatAssumed, l.call().place()+": the result assumes that the arguments which lockcheck cannot read change nothing but the lease.")
 	case !mayBeLease: // otherwise reportLocks asks for that flag
 		d := v.pinnable(at, l.name()+" has arguments that lockcheck cannot see")
 		d.Answer = "if they change nothing but the lease, give that with " + v.flagFor(l, l.option.Name)
@@ -129,10 +130,9 @@ func (v *view) doubtEffect(a passed) {
 
 	d := v.featureDoubt(at, feature, a.lock.Holder)
 	if feature.Value != "" {
-		d.Flags = v.Flags()
-		d.Flags[feature.Flag] = feature.Value
-		d.Answer = "check that with " + phrase.Flags(map[string]string{feature.Flag: feature.Value})
-		d.Remedy = "remove it"
+		flag := map[string]string{feature.Flag: feature.Value}
+		d.Flags = v.flagsWith(flag)
+		d.Answer, d.Remedy = "check that with "+phrase.Flags(flag), "remove it"
 	}
 	if d.Flags == nil || !sameFlags(d.Flags, v.Flags()) {
 		v.addDoubt(d)

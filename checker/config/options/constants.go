@@ -122,7 +122,7 @@ func (v *view) followVariables() {
 // In a file of only constants, such as Django's settings, other code uses them.
 func (v *view) unusedConstants() []candidate {
 	isPassed := func(c candidate) bool { return c.in.Code && c.Binding == configfile.Undeclared }
-	passes := setOf(filter(v.kept, isPassed), func(c candidate) *file { return c.in })
+	passes := setOf(filter(v.kept, isPassed), candidate.file)
 	used := v.where(func(c candidate) bool { return c.Binding < configfile.Unused })
 	return filter(v.kept, func(c candidate) bool {
 		unused := c.Binding == configfile.Unreachable || c.Binding == configfile.Unused && passes[c.in]

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/specs"
 )
 
@@ -16,7 +17,7 @@ const leastCount = 3
 
 // count sets an option to the length of the longest of its [specs.CountedList] in the files.
 // A setting that leaves the number open gets a caveat.
-func (r *reader) count(v *view, o specs.Option) {
+func (v *view) count(o specs.Option) {
 	var longest, open candidate
 	most := 0
 	for _, c := range v.listings(*o.Counts) {
@@ -27,10 +28,8 @@ func (r *reader) count(v *view, o specs.Option) {
 		}
 	}
 	if open.Setting != nil {
-		r.Caveats = append(r.Caveats, specs.Caveat{
-			Kind: "assumed", Fix: "Give their number with --" + o.Name + ".",
-			Text: fmt.Sprintf("%s: %s does not show how many addresses there are, and more of them can be unsafe.", open.place(), open.path()),
-		})
+		text := fmt.Sprintf("%s: %s does not show how many addresses there are, and more of them can be unsafe.", open.place(), open.path())
+		v.addCaveatWithFix(report.CaveatAssumed, text, "Give their number with --"+o.Name+".")
 	}
 	// Beside an open number, a short list must not remove the margin that a recommendation keeps for it.
 	if value := strconv.Itoa(most); most > 0 && (open.Setting == nil || most > leastCount) {
@@ -39,9 +38,9 @@ func (r *reader) count(v *view, o specs.Option) {
 			flags = map[string]string{o.Flag: value + o.Unit} // more than a flag takes
 		}
 		origin := fmt.Sprintf("%s: %s, with %d addresses,", longest.place(), longest.path(), most)
-		r.assign(flags, origin, true)
-		r.readFiles[longest.in] = true
-		r.record(origin, o, value, flags, nil)
+		v.assign(flags, origin, true)
+		v.readFiles[longest.in] = true
+		v.record(origin, o, value, flags, nil)
 	}
 }
 

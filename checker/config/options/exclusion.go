@@ -26,29 +26,29 @@ func (r *reader) exclusions(settings []candidate) (all []string) {
 		}
 	}
 	others := slices.DeleteFunc(slices.Clone(r.shown), func(c candidate) bool { return isWanted[c.Key] })
-	for remaining := settings; len(remaining) > 0; {
-		c := remaining[0]
-		text, found := r.selectorFor(c, others)
+	for len(settings) > 0 {
+		c := settings[0]
+		sel, found := r.selectorFor(c, others)
 		if !found || len(all) == maxValues {
 			return nil
 		}
-		all = appendNew(all, c.in.argument+"#"+Exclusion+text)
-		isCovered := func(d candidate) bool { return d.in == c.in && r.selector(c.in, text).covers(d.Setting) }
-		remaining = slices.DeleteFunc(slices.Clone(remaining), isCovered)
+		all = appendNew(all, c.in.argument+"#"+Exclusion+sel.text)
+		isCovered := func(d candidate) bool { return d.in == c.in && sel.covers(d.Setting) }
+		settings = slices.DeleteFunc(settings, isCovered)
 	}
 	return all
 }
 
 // selectorFor returns the widest selector that has c, and none of the other settings in its file.
-func (r *reader) selectorFor(c candidate, others []candidate) (text string, found bool) {
-	for _, text := range append(c.selectors(true), "L"+strconv.Itoa(c.Line)) {
+func (r *reader) selectorFor(c candidate, others []candidate) (_ selector, found bool) {
+	for _, text := range append(c.selectors(true), c.lineSelector()) {
 		sel := r.selector(c.in, text)
 		isCovered := func(d candidate) bool { return d.in == c.in && sel.covers(d.Setting) }
 		if isCovered(c) && sel.profile == "" && !slices.ContainsFunc(others, isCovered) {
-			return text, true
+			return sel, true
 		}
 	}
-	return "", false
+	return selector{}, false
 }
 
 // plainPath returns the keys of a setting but the last few, up to the first that was cut out of a value.
@@ -105,6 +105,8 @@ func (c candidate) selectors(leaf bool) (all []string) {
 	})
 }
 
+func (l located) lineSelector() string { return "L" + strconv.Itoa(l.Line) }
+
 // SelectsLine reports whether a file's selector is a line number, to keep or to leave out.
 func SelectsLine(f File) bool {
 	return lineSelector.MatchString(strings.TrimPrefix(f.Selector, Exclusion))
@@ -113,12 +115,13 @@ func SelectsLine(f File) bool {
 // LineNames returns the selectors without a number that may take the place of the line which one of the
 // files selects or leaves out, the widest first.
 func (s *Settings) LineNames(given []File, line File) (names []string) {
-	r, err := s.selected(given)
+	r, err := s.unpinned(given)
 	if err != nil {
 		return nil
 	}
+	r = r.applyPins()
 	number := strings.TrimPrefix(line.Selector, Exclusion)
-	i := slices.IndexFunc(r.named, func(c candidate) bool { return c.in.name == line.Name && r.selector(c.in, number).line == c.Line })
+	i := slices.IndexFunc(r.named, func(c candidate) bool { return c.in.name == line.Name && c.lineSelector() == number })
 	if i < 0 {
 		return nil
 	}
@@ -138,9 +141,7 @@ func (c candidate) lastingSelectors() []string {
 // arguments returns the files as the user gave them.
 func (r *reader) arguments() (all []string) {
 	for _, g := range r.inputs {
-		if g.Name == Stdin && g.Text != nil {
-			g.Name = "-"
-		}
+		g.Name = argumentOf(g)
 		all = append(all, g.String())
 	}
 	return all

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -55,14 +54,14 @@ func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, er
 		if f.text == "" || !textfile.IsRegular(f.name) {
 			continue
 		}
-		folders = appendFolder(folders, Folder{filepath.Dir(f.name), below.Exclude, below.Skip, true})
+		folders = append(folders, Folder{filepath.Dir(f.name), below.Exclude, below.Skip, true})
 		isNotSprings := func(name string) bool { return !hasSpringName(name) || below.Skip != nil && below.Skip(name) }
 		for _, dir := range springFolders(f) {
-			springs = appendFolder(springs, Folder{dir, below.Exclude, isNotSprings, true})
+			springs = append(springs, Folder{dir, below.Exclude, isNotSprings, true})
 		}
 	}
 	l, seen := &listing{unreadable: map[string]error{}}, map[string]bool{}
-	for _, in := range slices.Concat(folders, springs) {
+	for _, in := range firsts(slices.Concat(folders, springs), func(in Folder) string { return in.Dir }) {
 		names, err := textfile.Find(in.Dir, maxEntries, func(name string, isFolder bool) bool {
 			isThisFile := func(g *file) bool { return textfile.Same(name, g.name) }
 			if ctx.Err() != nil || seen[name] || !in.includes(name, isFolder) || slices.ContainsFunc(given, isThisFile) {
@@ -89,14 +88,6 @@ func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, er
 		}
 	}
 	return l, ctx.Err()
-}
-
-func appendFolder(folders []Folder, folder Folder) []Folder {
-	info, err := os.Stat(folder.Dir)
-	if err != nil || !info.IsDir() || slices.ContainsFunc(folders, func(in Folder) bool { return in.Dir == folder.Dir }) {
-		return folders
-	}
-	return append(folders, folder)
 }
 
 // springFolders returns those from which Spring loads its files, if a file is part of such a program.
@@ -171,7 +162,7 @@ var ownReport = sync.OnceValue(func() *regexp.Regexp {
 // searchKeys returns the names of the options, and of the keys and variables through which
 // another file can change a setting that is read.
 func (r *reader) searchKeys(read []candidate) (keys []string) {
-	keys = slices.Concat(mapped(slices.Concat(r.wanted, r.Options), specs.Option.Names)...)
+	keys = flatMapped(slices.Concat(r.wanted, r.Options), specs.Option.Names)
 	for _, c := range read {
 		names := c.Address.Names()
 		if c.Variable != "" {
@@ -239,7 +230,7 @@ func (r *reader) unnamed(f *file, read []candidate) *reader {
 	}
 	read = atMost(maxValues, read)
 	for _, c := range read {
-		for _, d := range defined.definitionsOfAny(r.variables().reachedFrom(c.Variable)) {
+		for _, d := range flatMapped(r.variables().reachedFrom(c.Variable), defined.definitions) {
 			if c.sees(d) && d.Variable != c.Variable {
 				add(d.Setting, c)
 			}

@@ -171,7 +171,7 @@ func (j *judge) doubtPart(readings, failing []*Reading) Doubt {
 	p, v := r.part, r.part.view
 	d := Doubt{Why: fmt.Sprintf("%s: %s %s %s", p.first().place(), p.subject(), j.verbs[j.outcome(r.Values)], r.with())}
 
-	if names := j.failingProfiles(failing); names != nil {
+	if names := failingProfiles(failing); names != nil {
 		d.Why += ", " + v.describeProfile(names[0])
 		d.leaveOut, d.Ignores = mapped(names, v.profileExclusion), mapped(names, v.profilePin)
 		return d
@@ -184,9 +184,7 @@ func (j *judge) doubtPart(readings, failing []*Reading) Doubt {
 	culprits := onlyIn(failing, passing)
 	switch {
 	case r.kind == withBorrowed:
-		for _, r := range failing {
-			d.leaveOut = slices.Concat(d.leaveOut, v.exclusions(r.lender.shown()))
-		}
+		d.leaveOut = flatMapped(failing, func(r *Reading) []string { return v.exclusions(r.lender.shown()) })
 		d.Ignores, d.Remedy = []report.Occurrence{p.pin(withBorrowed)}, "set it there too"
 	case hasKind(passing, r.kind) && culprits != nil:
 		d.leaveOut, d.Ignores = v.exclusions(culprits), placesToIgnore(culprits)
@@ -210,7 +208,7 @@ func (j *judge) doubtPart(readings, failing []*Reading) Doubt {
 
 // onlyIn returns the values that some readings have and no others do, at the places that give them.
 func onlyIn(readings, others []*Reading) (all []candidate) {
-	seen := setOf(slices.Concat(mapped(others, func(r *Reading) []candidate { return r.settings })...), candidate.sighting)
+	seen := setOf(flatMapped(others, func(r *Reading) []candidate { return r.settings }), candidate.sighting)
 	for _, r := range filter(readings, func(r *Reading) bool { return r.kind != withBorrowed }) {
 		for _, sharer := range r.sharers {
 			if !slices.ContainsFunc(others, func(other *Reading) bool { return slices.Contains(other.sharers, sharer) }) {
@@ -230,13 +228,14 @@ func onlyIn(readings, others []*Reading) (all []candidate) {
 
 // failingProfiles returns a profile or cloud platform of each view in which some readings fail, or nil if
 // no view would be left without them.
-func (j *judge) failingProfiles(failing []*Reading) (names []string) {
+func failingProfiles(failing []*Reading) (names []string) {
 	fails := setOf(failing, func(r *Reading) *view { return r.part.view })
-	passing := filter(j.first.all(), func(v *view) bool { return !fails[v] })
+	views := failing[0].part.view.views
+	passing := filter(views, func(v *view) bool { return !fails[v] })
 	spoilsAll := func(name string) bool {
 		return !slices.ContainsFunc(passing, func(v *view) bool { return slices.Contains(v.choice, name) })
 	}
-	for _, v := range filter(j.first.all(), func(v *view) bool { return fails[v] }) {
+	for _, v := range filter(views, func(v *view) bool { return fails[v] }) {
 		if passing == nil || len(v.choice) == 0 {
 			return nil
 		}

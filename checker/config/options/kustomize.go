@@ -1,7 +1,6 @@
 package options
 
 import (
-	"cmp"
 	"path"
 	"path/filepath"
 	"slices"
@@ -17,10 +16,12 @@ import (
 
 const renderAnswer = "check the output of `kustomize build` with --config -"
 
-// patchesOf returns the operations in a file that may remove or replace one of some settings.
+// patchesOf returns the operations and embedded patches in a file that may remove or replace one of some settings. It
+// leaves out the command line of a given resource, since a pin must not undo what that overrides.
 func patchesOf(f *file, settings []candidate) (all []candidate) {
 	for _, s := range f.patches() {
-		if n := slices.IndexFunc(settings, func(c candidate) bool { return f.patchTouches(s, c) }); n >= 0 {
+		n := slices.IndexFunc(settings, func(c candidate) bool { return f.patchTouches(s, c) })
+		if n >= 0 && (s.Key.Name == "patch" || isEmbedded(s)) {
 			all = append(all, candidate{located: located{s, f}, match: match{option: settings[n].option}})
 		}
 	}
@@ -30,8 +31,8 @@ func patchesOf(f *file, settings []candidate) (all []candidate) {
 func isEmbedded(s *configfile.Setting) bool { return strings.HasPrefix(s.Address.String(), "patches") }
 
 // patches returns the operations and directives, and the command lines and nulls of the strategic
-// merge patches: those inside a kustomization, resources without an image, and those that an earlier file has too.
-func (f *file) patches() (all []*configfile.Setting) {
+// merge patches: those inside a kustomization, resources without an image, and those that repeat an earlier file's.
+func (f *file) patches(repeated ...*configfile.Part) (all []*configfile.Setting) {
 	complete := setOf(filter(f.Settings, completesWorkload), func(s configfile.Setting) *configfile.Part { return s.Part })
 	for i := range f.Settings {
 		s := &f.Settings[i]
@@ -40,7 +41,7 @@ func (f *file) patches() (all []*configfile.Setting) {
 			continue
 		}
 		replacesWhole := s.Null || s.Key.Name == "args" || s.Key.Name == "command"
-		inPartialResource := f.later && s.Part.Kind != "" && (!complete[s.Part] || f.repeats[s.Part])
+		inPartialResource := f.later && s.Part.Kind != "" && (!complete[s.Part] || slices.Contains(repeated, s.Part))
 		if replacesWhole && (isEmbedded(s) || inPartialResource) {
 			patch := *s
 			patch.Patches = configfile.ResourcePath(s.Address)
@@ -62,25 +63,17 @@ func (v *view) doubtPatches() {
 	if len(settings) == 0 || len(v.files) == 1 {
 		return
 	}
-	resources := map[[2]string]*file{} // the first file of each
+	hasOptions := setOf(v.named, func(c candidate) *configfile.Part { return c.Part }) // such a resource is a part, and is checked itself
 	for _, f := range v.files {
-		f.repeats = map[*configfile.Part]bool{}
-		for _, part := range f.outline.Parts() {
-			id := [2]string{part.Kind, part.Name}
-			resources[id] = cmp.Or(resources[id], f)
-			f.repeats[part] = resources[id] != f
-		}
-		for _, c := range v.named { // such a resource is a part, and is checked itself
-			delete(f.repeats, c.Part)
-		}
-
+		mayBePatch := func(resource *configfile.Part) bool { return !hasOptions[resource] && v.isRepeated(f, resource) }
 		own := v.where(func(c candidate) bool { return c.in == f })
-		for _, s := range f.patches() {
+		for _, s := range f.patches(filter(f.outline.Parts(), mayBePatch)...) {
 			// Unless a patch names its resource, the kustomization chooses that.
-			isNamed := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || resources[[2]string{s.Part.Kind, s.Part.Name}] != f)
-			if i := slices.IndexFunc(settings, func(c candidate) bool {
+			isNamed := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || v.isRepeated(f, s.Part))
+			isTarget := func(c candidate) bool {
 				return !hasOption(own, c.option) && (!isNamed || s.Part.SameResource(c.Part)) && f.patchTouches(s, c)
-			}); i >= 0 {
+			}
+			if i := slices.IndexFunc(settings, isTarget); i >= 0 {
 				d := v.pinnable(candidate{located: located{s, f}}, "the patch may remove or replace "+settings[i].origin())
 				d.Answer = renderAnswer
 				v.addDoubt(d)
@@ -110,21 +103,22 @@ func (r *reader) isPatch(l located, kustomizations []*file) bool {
 	if l.in.isKustomization() {
 		return false
 	}
-	for _, k := range kustomizations {
-		isListed := func(e configfile.Entry) bool { return e.IsPatch() && path.Base(e.File) == filepath.Base(l.in.name) }
-		if slices.ContainsFunc(k.Entries, isListed) {
-			return true
-		}
+	isListed := func(e configfile.Entry) bool { return e.IsPatch() && path.Base(e.File) == filepath.Base(l.in.name) }
+	if slices.ContainsFunc(kustomizations, func(k *file) bool { return slices.ContainsFunc(k.Entries, isListed) }) {
+		return true
 	}
 	if l.Part.Kind == "" {
 		return l.in.JSONPatch
 	}
 
-	if slices.Contains(l.Address.Names(), "containers") && !l.in.isComplete(l.Part) {
-		return true
-	}
-	earlier := r.files[:slices.Index(r.files, l.in)]
-	return slices.ContainsFunc(earlier, func(f *file) bool { return slices.ContainsFunc(f.outline.Parts(), l.Part.SameResource) })
+	isPartialWorkload := slices.Contains(l.Address.Names(), "containers") && !l.in.isComplete(l.Part)
+	return isPartialWorkload || r.isRepeated(l.in, l.Part)
+}
+
+// isRepeated reports whether an earlier file has a resource too.
+func (r *reader) isRepeated(in *file, resource *configfile.Part) bool {
+	earlier := r.files[:slices.Index(r.files, in)]
+	return slices.ContainsFunc(earlier, func(f *file) bool { return slices.ContainsFunc(f.outline.Parts(), resource.SameResource) })
 }
 
 func (f *file) isComplete(resource *configfile.Part) bool {
@@ -141,7 +135,7 @@ func (v *view) doubtPatchedValues() {
 	if kustomizations == nil {
 		return
 	}
-	for _, c := range firsts(filter(v.fromPatches(kustomizations), v.affectsCheck), func(c candidate) *file { return c.in }) {
+	for _, c := range firsts(filter(v.fromPatches(kustomizations), v.affectsCheck), candidate.file) {
 		d := v.pinnable(c, c.keyName()+c.shown()+" is in a patch, and only Kustomize knows whether that applies")
 		d.Answer = renderAnswer
 		v.addDoubt(d)

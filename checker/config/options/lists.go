@@ -28,7 +28,8 @@ func groupBy[T any, K comparable](items []T, keyOf func(T) K) (groups [][]T) {
 	for _, item := range items {
 		key := keyOf(item)
 		if _, isKnown := index[key]; !isKnown {
-			index[key], groups = len(groups), append(groups, nil)
+			index[key] = len(groups)
+			groups = append(groups, nil)
 		}
 		groups[index[key]] = append(groups[index[key]], item)
 	}
@@ -42,6 +43,9 @@ func mapped[T, R any](items []T, f func(T) R) (results []R) {
 	}
 	return results
 }
+
+// flatMapped returns the results of a function for all items, in one list.
+func flatMapped[T, R any](items []T, f func(T) []R) []R { return slices.Concat(mapped(items, f)...) }
 
 // firsts returns the first item with each key.
 func firsts[T any, K comparable](items []T, keyOf func(T) K) []T {

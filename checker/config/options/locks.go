@@ -127,12 +127,8 @@ func (c *candidate) takeValue(lease *configfile.Setting) {
 	if lease == nil || lease.Kind > configfile.Fallback || lease.Value == c.Value {
 		return
 	}
-	s := *c.Setting
-	s.Kind = lease.Kind
-	s.Value = lease.Value
-	s.Variable = ""
-	s.Expression = lease.Expression
-	c.Setting, c.calculated = &s, true
+	*c = c.withValue(lease.Kind, lease.Value)
+	c.Variable, c.Expression, c.calculated = "", lease.Expression, true
 }
 
 func (l lock) leaseCandidate() candidate {

@@ -47,16 +47,16 @@ func loopValue(o specs.Option, value string) (string, error) {
 
 // readLenient adds the options that [specs.Option.Lenient] marks, and reports whether the files
 // have one that is a setting of the lock.
-func (r *reader) readLenient(v *view) (found bool) {
-	wanted := slices.DeleteFunc(slices.Clone(r.Options), func(o specs.Option) bool {
-		return !o.Lenient || r.given[o.Name] != "" || o.Flag != "" && r.isGiven(o)
+func (v *view) readLenient() (found bool) {
+	wanted := slices.DeleteFunc(slices.Clone(v.Options), func(o specs.Option) bool {
+		return !o.Lenient || v.given[o.Name] != "" || o.Flag != "" && v.isGiven(o)
 	})
 	named := map[string][]candidate{}
 	reachesLock := map[*configfile.Key]bool{}
 	for _, a := range argumentsOf(v.selectedLocks) {
 		reachesLock[a.Key], reachesLock[a.Twin] = true, true
 	}
-	for _, c := range r.lenientOptions() {
+	for _, c := range v.lenientOptions() {
 		if len(named[c.option.Name]) < maxValues && (reachesLock[c.Key] || !c.byCall && v.includes(c)) {
 			named[c.option.Name] = append(named[c.option.Name], c)
 		}
@@ -67,11 +67,11 @@ func (r *reader) readLenient(v *view) (found bool) {
 			settings = v.bySection(&o)
 		}
 		if settings != nil {
-			r.addLenient(o, settings)
+			v.addLenient(o, settings)
 			found = found || o.Loop
 		}
-		if o.Counts != nil && !r.isSet(o) {
-			r.count(v, o)
+		if o.Counts != nil && !v.isSet(o) {
+			v.count(o)
 		}
 	}
 	return found
@@ -107,10 +107,8 @@ func (v *view) bySection(o *specs.Option) (chosen []candidate) {
 		if o.Untested[words[0]] == "" {
 			modelled = true
 		} else if chosen == nil {
-			s := *c.Setting
-			s.Kind, s.Value = configfile.Literal, words[0]
-			c.Setting, c.match = &s, match{option: o, name: o.Name, keys: 2}
-			chosen = []candidate{c}
+			c.match = match{option: o, name: o.Name, keys: 2}
+			chosen = []candidate{c.withValue(configfile.Literal, words[0])}
 		}
 	}
 	if modelled && chosen != nil {
@@ -127,7 +125,7 @@ func (r *reader) isLenientOption(c candidate) bool {
 	if c.other || c.Kind == configfile.Mention || isUnwantedCollection || isBlank {
 		return false
 	}
-	return o.OnlyUnder == nil || c.Key.Parent != nil && r.parents[c.Key.Parent] || concernsLock(o, c.key.path...) || c.in.Code && c.in.mentions(o)
+	return o.OnlyUnder == nil || c.Key.Parent != nil && r.parents[c.Key.Parent] || concernsLock(o, c.key.path...) || c.in.namesProduct
 }
 
 // addLenient applies the settings of one option if they agree.

@@ -181,7 +181,7 @@ func (k key) belongsToLock(o specs.Option, before, start, end int, in *file) boo
 	case in.Code && single: // lock(timeout=5), but not lock.start(timeout=5)
 		return mentions(parents[max(0, len(parents)-1):])
 	case in.Code:
-		return mentions(k.path) || in.mentions(o)
+		return mentions(k.path) || in.namesProduct
 	}
 	return before == 0 || mentions(k.path)
 }
@@ -189,8 +189,11 @@ func (k key) belongsToLock(o specs.Option, before, start, end int, in *file) boo
 var otherLocks = strings.NewReplacer("block", "", "clock", "", "deadlock", "")
 
 func concernsLock(o specs.Option, names ...string) bool {
-	text := otherLocks.Replace(strings.ToLower(strings.Join(names, " ")))
-	return slices.ContainsFunc(sections(o), func(word string) bool { return strings.Contains(text, word) })
+	return containsAny(otherLocks.Replace(strings.ToLower(strings.Join(names, " "))), sections(o))
+}
+
+func containsAny(text string, words []string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(text, word) })
 }
 
 func sections(o specs.Option) []string {

@@ -10,7 +10,7 @@ import (
 // hadValue reports whether a pin before version 5 has today's value of a setting. Such a pin may hold the
 // digest of a whole value or line.
 func (l located) hadValue(stored string) bool {
-	line := lineOf(l.in.text, l.Line)
+	line := l.in.line(l.Line)
 	return slices.Contains([]string{
 		"$" + l.Variable,
 		configfile.Digest(fmt.Sprint(l.Variable, l.Value, l.Strings)),

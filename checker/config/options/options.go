@@ -129,8 +129,7 @@ type Settings struct {
 	Doubts []Doubt
 
 	doubtPins     []report.Occurrence // of all doubts, also those that a pin has settled
-	first         *view               // of the files
-	mutex         sync.Mutex          // for the use of that view once ReadFiles has returned
+	mutex         sync.Mutex          // for the use of the reader once ReadFiles has returned
 	fromFiles     effect              // of the first reading
 	commonSources []report.Source     // of all readings
 	flags         map[string]assignment
@@ -236,7 +235,7 @@ func (s *Settings) record(origin string, o specs.Option, value string, flags, im
 // describeValue adds the echo and the caveats of a value.
 func (s *Settings) describeValue(origin string, o specs.Option, value string, flags, implied map[string]string) {
 	if text := o.Untested[strings.ToLower(value)]; text != "" {
-		s.addCaveat("untested", text)
+		s.addCaveat(report.CaveatUntested, text)
 		s.LoopOptions[o.Name] = strings.ToLower(value)
 	} else if o.Loop {
 		if text, _ := loopValue(o, value); text != "" {
@@ -244,7 +243,7 @@ func (s *Settings) describeValue(origin string, o specs.Option, value string, fl
 		}
 		return
 	} else if o.Flag == "" && o.Values == nil {
-		s.addCaveat("ignored", fmt.Sprintf("%s has no effect on the result: %s.", o.Name, o.Note))
+		s.addCaveat(report.CaveatIgnored, fmt.Sprintf("%s has no effect on the result: %s.", o.Name, o.Note))
 	}
 	line := origin + " is " + cmp.Or(strings.TrimSpace(phrase.Flags(flags)+" "+phrase.Flags(s.notGiven(implied))), "not used")
 	if o.Note != "" {
@@ -261,9 +260,11 @@ func (s *Settings) addEcho(line string) {
 	}
 }
 
-func (s *Settings) addCaveat(kind, text string) {
+func (s *Settings) addCaveat(kind report.CaveatKind, text string) { s.addCaveatWithFix(kind, text, "") }
+
+func (s *Settings) addCaveatWithFix(kind report.CaveatKind, text, fix string) {
 	if text != "" && !slices.ContainsFunc(s.Caveats, func(c specs.Caveat) bool { return c.Text == text }) {
-		s.Caveats = append(s.Caveats, specs.Caveat{Kind: kind, Text: text})
+		s.Caveats = append(s.Caveats, specs.Caveat{Kind: string(kind), Text: text, Fix: fix})
 	}
 }
 

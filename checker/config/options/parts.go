@@ -88,10 +88,12 @@ func (p *part) isJob() bool { return p.lock != nil || p.view.selection.hasJobs &
 // locate returns the part of a setting that is not the lease of a lock call, and its name.
 func (r *reader) locate(c candidate) (id partID, name string) {
 	if c.usedAt != nil {
-		c.Setting, c.extra, c.keys = c.usedAt, "", 1
+		c.Setting = c.usedAt
+		c.match = match{option: c.option, keys: 1}
 	}
 	id.in = c.in
-	if c.in.isLayer() && c.Part.Kind == "" && (c.in.Parts == 1 || c.in.spring) {
+	mergesWithLayers := c.in.isLayer() && c.Part.Kind == "" && (c.in.Parts == 1 || c.in.spring)
+	if mergesWithLayers {
 		id.in = r.familyOf(c.in)
 	} else {
 		id.document = c.Part.Number
@@ -101,18 +103,13 @@ func (r *reader) locate(c candidate) (id partID, name string) {
 		return id, "the job " + phrase.Quote(c.Job)
 	}
 
-	// The words that name the lock, as in leaderElection.enabled, belong to the mapping.
-	spanned, extra := c.keys, c.extra
-	for names := c.Address.Names(); spanned > 1 && spanned <= len(names) && !c.in.Code && concernsLock(*c.option, names[len(names)-spanned]); {
-		spanned, extra = spanned-1, ""
-	}
 	if c.in.Code {
 		id.holder, id.path, name = locateInCode(c)
 	} else {
-		id.path, extra, id.isProcess, name = r.locateInMapping(c, spanned, extra)
+		id.path, c.extra, id.isProcess, name = locateInMapping(c)
 	}
 
-	id.prefix = r.ownWords(*c.option, extra)
+	id.prefix = r.ownWords(*c.option, c.extra)
 	if id.prefix != "" && !c.Key.IsCut() {
 		name = strings.TrimPrefix(name+", prefix "+phrase.Quote(id.prefix), ", ")
 	}
@@ -139,8 +136,13 @@ func locateInCode(c candidate) (holder any, path, name string) {
 
 // locateInMapping returns the keys above the last few of a setting. The arguments and variables of a
 // container or service are those of one process, so there the rest of a dotted name joins the prefix.
-func (r *reader) locateInMapping(c candidate, spanned int, extra string) (path, prefix string, isProcess bool, name string) {
+func locateInMapping(c candidate) (path, prefix string, isProcess bool, name string) {
 	names, segments := c.Address.Names(), c.Address.Segments()
+	spanned, extra := c.keys, c.extra
+	// The words that name the lock, as in leaderElection.enabled, belong to the mapping.
+	for spanned > 1 && spanned <= len(names) && concernsLock(*c.option, names[len(names)-spanned]) {
+		spanned, extra = spanned-1, ""
+	}
 	names = names[:max(0, len(names)-spanned)]
 	shown := c.plainPath(spanned)
 	resource := phrase.Quote(cmp.Or(append(c.Part.ResourceNames(), c.Part.Kind)...))
@@ -228,7 +230,8 @@ func (v *view) divide() {
 		if own == nil && d.addToServices(c) {
 			continue
 		}
-		if own == nil && !c.isExtension() && !c.declaresSwitch() && !v.callsOwnFunction(c) {
+		showsNoLock := c.isExtension() || c.declaresSwitch() || v.callsOwnFunction(c)
+		if own == nil && !showsNoLock {
 			own = []*part{d.partOf(c)}
 		}
 		for _, p := range own {
@@ -246,8 +249,10 @@ func (v *view) divide() {
 		p := d.partOf(c)
 		p.traces = append(p.traces, c)
 	}
-	d.addTwinServices()
-	d.addTwinCreations()
+	if !v.hasSelectedLine() {
+		d.addTwinServices()
+		d.addTwinCreations()
+	}
 	d.dropIgnored()
 	d.findProblems()
 }
@@ -256,9 +261,10 @@ func (v *view) divide() {
 func (d *partition) addToServices(c candidate) (isLoaded bool) {
 	for _, loader := range c.in.services {
 		if d.inEffect(loader.located) {
-			loader.match, c.loader = match{option: c.option, keys: 1, extra: c.extra}, loader.located
-			p := d.partOf(loader)
-			p.settings, isLoaded = append(p.settings, c), true
+			c.loader = loader.located
+			p := d.partOf(candidate{located: c.loader, match: match{option: c.option, keys: 1, extra: c.extra}})
+			p.settings = append(p.settings, c)
+			isLoaded = true
 		}
 	}
 	return isLoaded
@@ -323,7 +329,7 @@ func (v *view) callsOwnFunction(c candidate) bool {
 		return false
 	}
 	isInIt := func(d candidate) bool { return d.in == c.in && slices.Contains(d.Address.Parent.Names(), c.Key.Name) }
-	return slices.ContainsFunc(v.named, isInIt) && strings.Contains(lineOf(c.in.text, c.Line), c.Key.Name+"(")
+	return slices.ContainsFunc(v.named, isInIt) && strings.Contains(c.in.line(c.Line), c.Key.Name+"(")
 }
 
 // findTraces returns the keys that only contain the name of the lock's switch, as --leader-election-namespace
@@ -337,7 +343,8 @@ func (r *reader) findTraces() (all []candidate) {
 	namesSwitch := func(key *configfile.Key) bool { return key != nil && strings.Contains(Fold(key.Name), Fold(o.Name)) }
 	for s := range settingsIn(r.files) {
 		isEmptySection := s.Empty || s.IsBare
-		if s.in.Code || isNamed[s.Key] || s.Kind == configfile.Mention || s.Kind == configfile.Collection && !isEmptySection || len(all) == maxCandidates {
+		isLeaf := s.Kind != configfile.Mention && (s.Kind != configfile.Collection || isEmptySection)
+		if s.in.Code || !isLeaf || isNamed[s.Key] || len(all) == maxCandidates {
 			continue
 		}
 		c := candidate{located: s, match: match{option: o, keys: 1}}
@@ -371,26 +378,15 @@ func (r *reader) findShadowed() (all []candidate) {
 
 // addTwinServices adds the services that run the same image and command as one that shows the lock.
 func (d *partition) addTwinServices() {
-	services, programs := map[string]bool{}, map[string]bool{}
-	for _, c := range slices.Concat(d.kept, d.outside, d.ignored) {
-		services[c.service()] = true
-		for _, loader := range c.in.services {
-			services[loader.service()] = true
-		}
-	}
-	var others []candidate
-	for s := range settingsIn(d.files) {
-		c := candidate{located: s}
-		switch {
-		case s.Program == "":
-		case !services[s.service()]:
-			others = append(others, c)
-		case d.selection.keeps(c):
-			programs[s.Program] = true
-		}
-	}
-	for _, c := range others {
-		if programs[c.Program] && d.selection.keeps(c) && !d.hasSelectedLine() {
+	named := slices.Concat(d.kept, d.outside, d.ignored)
+	loaders := flatMapped(firsts(named, candidate.file), func(c candidate) []candidate { return c.in.services })
+	showsLock := setOf(slices.Concat(named, loaders), candidate.service)
+
+	services := d.settingsThat(func(c candidate) bool { return c.Program != "" && d.selection.keeps(c) })
+	locking := filter(services, func(c candidate) bool { return showsLock[c.service()] })
+	programs := setOf(locking, func(c candidate) string { return c.Program })
+	for _, c := range services {
+		if programs[c.Program] && !showsLock[c.service()] {
 			p := d.add(partID{in: d.familyOf(c.in), path: c.Address.String(), isProcess: true}, phrase.Quote(c.service()))
 			p.traces = append(p.traces, c)
 		}
@@ -419,7 +415,7 @@ func (d *partition) addTwinCreations() {
 		}
 	}
 	for _, c := range others {
-		if classes[c.Key.String()] && d.selection.keeps(c) && !d.hasSelectedLine() {
+		if classes[c.Key.String()] && d.selection.keeps(c) {
 			p := d.add(partID{in: c.in, holder: c.Setting}, "another "+phrase.Quote(c.Key.Name))
 			p.traces = append(p.traces, c)
 		}

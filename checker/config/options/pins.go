@@ -96,11 +96,11 @@ func (r *reader) optionalPlaces() []report.Occurrence {
 	found, isNamed := slices.Clone(r.lookalikes()), keysOf(r.named)
 	usesVariable := func(c candidate) bool { return c.Variable != "" && c.Kind != configfile.Computed }
 	for _, c := range atMost(maxValues, firsts(filter(r.named, usesVariable), func(c candidate) string { return c.Variable })) {
-		for _, d := range r.variables().definitionsOfAny(r.variables().reachedFrom(c.Variable)) {
+		for _, d := range flatMapped(r.variables().reachedFrom(c.Variable), r.variables().definitions) {
 			found = append(found, candidate{located: d, match: match{option: c.option, unit: c.unit}})
 		}
 	}
-	for _, c := range slices.Concat(mapped(r.named, r.imported)...) {
+	for _, c := range flatMapped(r.named, r.imported) {
 		found = append(found, candidate{located: c.definition, match: c.match})
 	}
 
@@ -175,7 +175,7 @@ func (r *reader) isRead() func(candidate) bool {
 			leases[l.Twin] = l.key
 		}
 	}
-	v, err := r.views()
+	v, err := r.addViews()
 	if err == nil {
 		_ = v.readAll(false) // it finds the doubts, and the check reports its error
 	}
@@ -209,12 +209,9 @@ func (r *reader) occurrences() []place {
 func (r *reader) placesOf(settings []candidate) (all []place) {
 	for _, f := range r.files {
 		var own []place
-		// The command line of a given resource is no place, since a pin must not undo what it overrides.
-		settings = append(settings, slices.DeleteFunc(patchesOf(f, atMost(maxValues, r.named)), func(c candidate) bool { return c.Key.Name != "patch" && !isEmbedded(c.Setting) })...)
 		keys := f.placeKeys()
-		lines := strings.Split(f.text, "\n")
 		seen := map[string]bool{}
-		for _, c := range settings {
+		for _, c := range slices.Concat(settings, patchesOf(f, atMost(maxValues, r.named))) {
 			if key := keys[c.Key]; c.in == f && !seen[key] {
 				seen[key] = true
 				o := report.Occurrence{File: f.name, Key: key, Line: c.Line, Selected: r.isSelected(c), HadValue: c.hadValue}
@@ -230,7 +227,7 @@ func (r *reader) placesOf(settings []candidate) (all []place) {
 			}
 		}
 		own = r.withCalls(f, own)
-		own = append(own, r.inText(f, lines, own)...)
+		own = append(own, r.inText(f, own)...)
 		for i, p := range own {
 			own[i].InLayer, own[i].IsLoaded = f.isLayer(), f.isImplied
 			if f.isImplied {
@@ -311,7 +308,7 @@ var (
 // fingerprint returns a text that changes with the setting's value, as far as that is surely no secret. It
 // also reports whether a template fills the value in.
 func (c candidate) fingerprint() (value string, templated bool) {
-	line := lineComment.ReplaceAllString(lineOf(c.in.text, c.Line), "")
+	line := lineComment.ReplaceAllString(c.in.line(c.Line), "")
 	actions := action.FindAllString(line, -1)
 	switch {
 	case c.calculated: // as suites of 0.13.0 have it
@@ -334,7 +331,7 @@ func (l located) digest() string {
 	if configfile.LooksLikeDuration(l.Value) || l.Value == "true" || l.Value == "false" {
 		parts = append(parts, l.Value)
 	}
-	line := lineOf(l.in.text, l.Line)
+	line := l.in.line(l.Line)
 	if l.in.Code && !l.Key.IsCut() {
 		return digestOf(append(parts, codeComment.ReplaceAllString(configfile.WithoutStrings(line), "")))
 	}
@@ -353,9 +350,9 @@ func digestOf(texts []string) string {
 
 // inText returns the names that are in no setting, because they are inside a template's action
 // or in a file that cannot be parsed.
-func (r *reader) inText(f *file, lines []string, known []place) (all []place) {
+func (r *reader) inText(f *file, known []place) (all []place) {
 	count := map[string]int{}
-	for i, line := range lines {
+	for i, line := range f.lines {
 		text := line
 		if !f.invalid {
 			text = strings.Join(slices.DeleteFunc(action.FindAllString(line, -1), opensBlock.MatchString), " ")
@@ -389,14 +386,14 @@ func (f *file) placeKeys() map[*configfile.Key]string {
 		return f.keys
 	}
 	f.keys = map[*configfile.Key]string{}
-	values, collections := map[string]int{}, map[string]int{}
+	values := map[string]int{}
 	for i := range f.Settings {
 		s := &f.Settings[i]
+		name := f.placeName(s) + f.conditionsAt(s.Line)
 		if s.Kind == configfile.Collection {
-			f.keys[s.Key] = numbered(collections, f.placeName(s)+f.conditionsAt(s.Line)+" (all)")
-		} else {
-			f.keys[s.Key] = numbered(values, f.placeName(s)+f.conditionsAt(s.Line))
+			name += " (all)"
 		}
+		f.keys[s.Key] = numbered(values, name)
 	}
 	var locks []lock
 	for _, call := range f.Locks {

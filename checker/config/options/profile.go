@@ -49,7 +49,7 @@ func (r *reader) declaredProfiles() (names []string) {
 			continue
 		}
 		names = append(names, s.Strings...)
-		names = append(names, strings.FieldsFunc(s.Value, func(r rune) bool { return r == ',' || r == ' ' })...)
+		names = append(names, splitList(s.Value)...)
 		if s.Kind == configfile.Placeholder {
 			names = append(names, "")
 		}
@@ -181,15 +181,14 @@ func subsetThat(meets func([]string) bool, names []string) [][]string {
 	return nil
 }
 
-// views returns a view for each profile and cloud platform that may be deployed. The first has the others.
-func (r *reader) views() (*view, error) {
+// addViews adds a view for each profile and cloud platform that may be deployed, and returns the first.
+func (r *reader) addViews() (*view, error) {
 	profiles := r.profileChoices()
 	platforms := r.choicesOf(r.platforms, func(_ *file, p *configfile.Part) bool { return p.Platforms() != nil })
 	if len(profiles)*len(platforms) > maxValues {
 		return nil, fmt.Errorf("%s: more than %d profiles; select one, as FILE#PROFILE", r.fileLabels(), maxValues)
 	}
 
-	var views []*view
 	for _, platform := range platforms {
 		for _, profile := range profiles {
 			choice := slices.Concat(profile, platform)
@@ -200,14 +199,13 @@ func (r *reader) views() (*view, error) {
 			if err != nil {
 				return nil, err
 			}
-			views = append(views, v)
+			r.views = append(r.views, v)
 		}
 	}
-	if views == nil {
+	if r.views == nil {
 		return nil, fmt.Errorf("%s: every profile is left out", r.fileLabels())
 	}
-	views[0].others = views[1:]
-	return views[0], nil
+	return r.views[0], nil
 }
 
 func (r *reader) leavesOutProfile(name string) bool {

@@ -69,7 +69,7 @@ func TestRandomLayers(t *testing.T) {
 			all = append(all, phrase.Flags(r.Flags))
 		}
 		slices.Sort(all)
-		return all, settings.first != nil && settings.first.dropped != nil
+		return all, settings.Readings != nil && settings.Readings[0].part.view.dropped != nil
 	}
 	several := 0
 	for range 300 {

@@ -99,12 +99,10 @@ func (v *view) mayUseDefault(parts []*part) bool {
 		}
 		hasLease[p.first().Job], hasJobs = true, hasJobs || isJob
 	}
-	for s := range settingsIn(v.files) {
-		if !s.in.Code && !hasLease[s.Job] && v.selection.keeps(candidate{located: s}) && v.inEffect(s) {
-			return true
-		}
+	isOfOtherJob := func(c candidate) bool {
+		return !c.in.Code && !hasLease[c.Job] && v.selection.keeps(c) && v.inEffect(c.located)
 	}
-	return !hasJobs
+	return !hasJobs || v.settingsThat(isOfOtherJob) != nil
 }
 
 // A lending is what the parts of a view offer to one that lacks an option.
@@ -280,22 +278,18 @@ func (v *view) effectOf(p *part, settings []candidate) effect {
 	e := effect{flags: map[string]string{}, implied: map[string]string{}, loop: map[string]string{}}
 	// The flag of a lease that the library ignores is ignored too.
 	ignoresFlag := p.lock != nil && p.lock.ignoresLease() && v.given[p.lock.option.Name] != ""
-	if _, isKnown := p.lease(); ignoresFlag || v.flagFillsIn && isKnown {
-		e.without = []string{v.main.Flag}
-		for _, o := range v.wanted {
-			if o.Flag == v.main.Flag {
-				e.without = append(e.without, v.impliedBy(o)...)
-			}
-		}
+	e.without = filter(v.filledIn, func(flag string) bool { return flag != v.main.Flag && !hasUnknown(settings, flag) })
+	if _, isKnown := p.lease(); ignoresFlag || isKnown && slices.Contains(v.filledIn, v.main.Flag) {
+		leases := filter(v.wanted, func(o specs.Option) bool { return o.Flag == v.main.Flag })
+		e.without = slices.Concat(e.without, []string{v.main.Flag}, flatMapped(leases, v.impliedBy))
 	}
-	e.without = append(e.without, filter(v.filledIn, func(flag string) bool { return !hasUnknown(settings, flag) })...)
 
 	for _, c := range settings {
 		m := c.meaning()
 		switch {
 		case v.isReplaced(c) && !(ignoresFlag && v.setsLease(c)):
 			maps.Copy(e.implied, v.stillImplied(c))
-		case c.option.Loop && c.Kind != configfile.Literal && c.Kind != configfile.Call:
+		case c.option.Loop && !c.isExact():
 			e.loop[c.option.Name] = Unknown
 		case c.option.Loop:
 			if text, _ := loopValue(*c.option, m.value); text != "" {
@@ -321,7 +315,7 @@ func (p *part) pin(kind readingKind) report.Occurrence {
 // addReadings lists the readings of all views, and gives the request the first.
 func (v *view) addReadings() error {
 	effects := map[string]bool{}
-	for _, w := range v.all() {
+	for _, w := range v.views {
 		lending := w.newLending()
 		for _, p := range w.lockParts() {
 			if !p.isKnown() {

@@ -36,7 +36,7 @@ func (v *view) warnOfRenewalIntervals() {
 
 	var places []string
 	for c := range v.candidates {
-		if !accounted[c.Key] && !isLenient[c.Key] && len(places) < maxChoices && v.isRenewalInterval(c, v.main) && v.includes(c) {
+		if !accounted[c.Key] && !isLenient[c.Key] && len(places) < maxChoices && v.isRenewalInterval(c) && v.includes(c) {
 			places = appendNew(places, c.place()+": "+c.path())
 		}
 	}
@@ -45,21 +45,18 @@ func (v *view) warnOfRenewalIntervals() {
 	}
 
 	// No --fail-on rejects this kind, since only the user's code can tell whether the key is in use.
-	v.Caveats = append(v.Caveats, specs.Caveat{
-		Kind: string(report.CaveatCode),
-		Text: phrase.And(places) + " may be a renewal interval, which this check does not use.",
-		Fix:  "If your program renews the lock, give that interval with --" + renewFlag + ".",
-	})
+	text := phrase.And(places) + " may be a renewal interval, which this check does not use."
+	v.addCaveatWithFix(report.CaveatCode, text, "If your program renews the lock, give that interval with --"+renewFlag+".")
 }
 
 // isRenewalInterval reports whether a setting has the name and a possible value of one. Like any common
 // name, it counts after a mention of the lock, or by itself at the top level or beside an option.
-func (v *view) isRenewalInterval(c candidate, main specs.Option) bool {
+func (v *view) isRenewalInterval(c candidate) bool {
 	words := withoutFiller(c.key.words)
 	if !endsInRenewal(words) || !mayBeInterval(c) {
 		return false
 	}
-	if concernsLock(main, c.key.path...) || v.selection.pointsAtKey(c) {
+	if concernsLock(v.main, c.key.path...) || v.selection.pointsAtKey(c) {
 		return true
 	}
 	own := withoutFiller(splitWords(c.Key.Name))

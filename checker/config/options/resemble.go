@@ -20,13 +20,10 @@ type likeness struct {
 	stems   map[string][]string // the words that are not vague, in each of the option's names
 }
 
-func newLikeness(o specs.Option, all []specs.Option) likeness {
-	l := likeness{option: o, stems: map[string][]string{}}
+func newLikeness(o specs.Option, product []string) likeness {
+	l := likeness{option: o, product: product, stems: map[string][]string{}}
 	for _, name := range o.Names() {
 		l.stems[name] = slices.DeleteFunc(splitWords(name), l.isVague)
-	}
-	for _, other := range all {
-		l.product = append(l.product, splitWords(strings.Join(other.Names(), " "))...)
 	}
 	return l
 }
@@ -153,7 +150,7 @@ func (l likeness) paraphrases(words []string, name string, near bool) bool {
 // findLookalikes returns the settings that resemble an option, each as a candidate of that option.
 func (r *reader) findLookalikes() (all []candidate) {
 	setsFlags := func(o specs.Option) bool { return len(flagsOf(o)) > 0 }
-	likenesses := mapped(filter(r.wanted, setsFlags), func(o specs.Option) likeness { return newLikeness(o, r.wanted) })
+	likenesses := mapped(filter(r.wanted, setsFlags), func(o specs.Option) likeness { return newLikeness(o, r.vocabulary) })
 	accounted := r.accounted()
 	for c := range r.candidates {
 		besideOptions := c.Key.Parent != nil && r.parents[c.Key.Parent]

@@ -3,6 +3,7 @@ package options
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -21,17 +22,11 @@ type selector struct {
 	line    int
 }
 
+func (sel selector) isProfile() bool { return sel.profile != "" && sel.subtree == nil }
+
 var lineSelector = regexp.MustCompile(`^L([1-9]\d{0,8})$`)
 
-// selector parses a text once.
 func (r *reader) selector(f *file, text string) selector {
-	if _, ok := f.parsed[text]; !ok {
-		f.parsed[text] = r.parseSelector(f, text)
-	}
-	return f.parsed[text]
-}
-
-func (r *reader) parseSelector(f *file, text string) selector {
 	sel, steps := selector{text: text}, configfile.Steps(text)
 	if match := lineSelector.FindStringSubmatch(text); match != nil {
 		sel.line, _ = strconv.Atoi(match[1])
@@ -51,12 +46,15 @@ func (r *reader) parseSelector(f *file, text string) selector {
 	return sel
 }
 
-func (sel selector) matches(s *configfile.Setting) bool {
+func (sel selector) matches(s *configfile.Setting) bool { return sel.endsWithin(s, math.MaxInt) }
+
+// endsWithin reports whether the subtree has a setting, and leaves at most that many of its keys below it.
+func (sel selector) endsWithin(s *configfile.Setting, keys int) bool {
 	if sel.subtree == nil {
 		return false
 	}
-	_, ok := sel.subtree.Match(*s)
-	return ok
+	below, ok := sel.subtree.Match(*s)
+	return ok && below <= keys
 }
 
 // A selection is what the selectors of all files leave of them.
@@ -97,7 +95,7 @@ func (r *reader) newSelection() selection {
 			}
 		}
 		for _, text := range f.exclusions {
-			if sel := r.selector(f, text); sel.profile != "" && sel.subtree == nil {
+			if sel := r.selector(f, text); sel.isProfile() {
 				s.excludedProfiles = append(s.excludedProfiles, sel.profile)
 			} else {
 				s.exclusions[f] = append(s.exclusions[f], sel)
@@ -118,10 +116,9 @@ func (r *reader) narrow(s *selection) {
 			s.neighbours[c.neighbourhood()] = true
 		}
 	}
-	for _, f := range r.files {
-		for i := 0; i < len(f.Settings) && s.hasJobs && !s.narrowed[inJob]; i++ { // a job may have no option of its own
-			s.narrowed[inJob] = f.Settings[i].Job != "" && s.matches(located{&f.Settings[i], f})
-		}
+	isInSelectedJob := func(c candidate) bool { return c.Job != "" && s.matches(c.located) }
+	if s.hasJobs && r.settingsThat(isInSelectedJob) != nil { // it may have no option of its own
+		s.narrowed[inJob] = true
 	}
 	if s.narrowed[jobDefault] {
 		s.narrowed[perJob], s.narrowed[inJob] = true, true
@@ -138,8 +135,10 @@ func (s *selection) role(c candidate) role {
 	return c.job
 }
 
-func (s *selection) matches(l located) bool {
-	return slices.ContainsFunc(s.selectors[l.in], func(sel selector) bool { return sel.matches(l.Setting) })
+func (s *selection) matches(l located) bool { return s.endsWithin(l, math.MaxInt) }
+
+func (s *selection) endsWithin(l located, keys int) bool {
+	return slices.ContainsFunc(s.selectors[l.in], func(sel selector) bool { return sel.endsWithin(l.Setting, keys) })
 }
 
 // matchesAny reports whether a selector has a setting in any of the files that it is given for.
@@ -186,18 +185,7 @@ func (s *selection) isNeighbour(c candidate) bool {
 }
 
 // pointsAtKey reports whether a selector ends in the setting's own key.
-func (s *selection) pointsAtKey(c candidate) bool { return s.endsWithin(c, 0) }
-
-// endsWithin reports whether a selector has a setting, and leaves at most that many of its keys below it.
-func (s *selection) endsWithin(c candidate, keys int) bool {
-	return slices.ContainsFunc(s.selectors[c.in], func(sel selector) bool {
-		if sel.subtree == nil {
-			return false
-		}
-		below, ok := sel.subtree.Match(*c.Setting)
-		return ok && below <= keys
-	})
-}
+func (s *selection) pointsAtKey(c candidate) bool { return s.endsWithin(c.located, 0) }
 
 // joins reports whether the user has selected two settings separately, and so says that they
 // belong together.
@@ -211,7 +199,7 @@ func (s *selection) joins(a, b candidate) bool {
 // pointsAt reports whether a selector names the key or its parent. That makes a generic
 // name the product's.
 func (s *selection) pointsAt(c candidate) bool {
-	return s.pointsAtKey(c) || c.extra == "" && s.endsWithin(c, c.keys)
+	return s.pointsAtKey(c) || c.extra == "" && s.endsWithin(c.located, c.keys)
 }
 
 func (s *selection) hasLine(c candidate) bool {
@@ -259,11 +247,10 @@ func (r *reader) validate(f *file, sel selector) error {
 		if !hasOption && !hasLock {
 			return fmt.Errorf("line %d sets no option", sel.line)
 		}
-		return nil
-	case sel.subtree == nil && sel.profile != "", matchesAny(r.selection.selectors, sel.text):
-		return nil
+	case !sel.isProfile() && !matchesAny(r.selection.selectors, sel.text):
+		return r.unknownPath(f)
 	}
-	return r.unknownPath(f)
+	return nil
 }
 
 func (r *reader) unknownPath(f *file) error {

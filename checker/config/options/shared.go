@@ -27,11 +27,11 @@ type Use struct {
 
 // Uses returns the uses among the values in effect. Files that cannot be read have none.
 func (s *Settings) Uses(given []File) (all []Use) {
-	r, err := s.selected(given)
+	r, err := s.unpinned(given)
 	if err != nil {
 		return nil
 	}
-	v, err := r.views()
+	v, err := r.applyPins().addViews()
 	if err != nil {
 		return nil
 	}
@@ -70,7 +70,7 @@ func (v *view) shareDefinition(c candidate, u *Use) {
 	if c.Key.IsCut() { // so is the variable's name in its value
 		u.Shared = u.Source.Key
 	}
-	line := lineOf(c.in.text, c.Line)
+	line := c.in.line(c.Line)
 	found := references.FindAllStringIndex(line, -1)
 	isDefinitionLine := c.Line == u.Source.Line && c.in.name == u.Source.File
 	if len(found) != 1 || u.Homonymic || isDefinitionLine {
@@ -92,11 +92,11 @@ func (v *view) hasOtherUse(c candidate, definition report.Source, references *re
 			return true
 		}
 	}
-	if c.Kind == configfile.Fallback && strings.ContainsAny(lineOf(c.in.text, definition.Line), `"'`) {
+	if c.Kind == configfile.Fallback && strings.ContainsAny(c.in.line(definition.Line), `"'`) {
 		return false // the default of the program's flag for the option, which a literal would disconnect
 	}
 	for _, f := range v.files {
-		for i, line := range strings.Split(f.text, "\n") {
+		for i, line := range f.lines {
 			if !own[report.Place{File: f.name, Line: i + 1}] && references.MatchString(line) {
 				return true
 			}
@@ -122,9 +122,4 @@ func (v *view) shareAnchor(c candidate, u *Use) {
 	if own.Via.Alias == own.Node && own.Node.Value == c.Value {
 		u.Text = "*" + own.Via.Value
 	}
-}
-
-func lineOf(text string, n int) string {
-	lines := strings.SplitN(text, "\n", n+1)
-	return lines[min(max(n, 1), len(lines))-1]
 }

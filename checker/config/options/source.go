@@ -36,7 +36,7 @@ func (c candidate) refuse(o *specs.Option, format string, args ...any) *report.S
 func (c candidate) errorSource() report.Source {
 	s := c.source()
 	if s.Text == "" && s.File == c.in.name {
-		if line, column := locate(c.in.text, s.Line, "", c.Key.Name); line == s.Line {
+		if line, column := c.in.locate(s.Line, "", c.Key.Name); line == s.Line {
 			s.Column = column
 		}
 		s.Column = max(s.Column, 1)
@@ -113,7 +113,7 @@ func (c candidate) source() report.Source {
 	if hasOffset && s.Text != "" && strings.HasPrefix(in.text[min(e.Offset, len(in.text)):], s.Text) {
 		s.Line, s.Column = position(in.text[:e.Offset])
 	} else {
-		s.Line, s.Column = locate(in.text, s.Line, strings.TrimPrefix(s.Key, concealed), s.Text)
+		s.Line, s.Column = in.locate(s.Line, strings.TrimPrefix(s.Key, concealed), s.Text)
 	}
 	if value, err := time.ParseDuration(c.duration()); err == nil {
 		s.Notation = notation(s.Text, s.Unit, value, e)
@@ -126,29 +126,17 @@ const maxContinuation = 3
 
 // locate returns the position of a value that stands on a line or just after it. The
 // column is 0 if the file does not hold that very text, as with an escape.
-func locate(text string, line int, key, value string) (_, column int) {
-	start := 0
-	for range line - 1 {
-		start += strings.IndexByte(text[start:], '\n') + 1
-	}
-	end := start
-	for range 1 + maxContinuation + strings.Count(value, "\n") {
-		if i := strings.IndexByte(text[end:], '\n'); i >= 0 {
-			end += i + 1
-		} else {
-			end = len(text)
-		}
-	}
-	first, _, _ := strings.Cut(text[start:end], "\n")
-	from := start
-	if i := indexWord(first, key[strings.LastIndexByte(key, '.')+1:]); i >= 0 {
-		from += i
-	}
-	i := indexWord(text[from:end], value)
+func (f *file) locate(line int, key, value string) (_, column int) {
+	first := min(max(line, 1), len(f.lines))
+	lines := atMost(1+maxContinuation+strings.Count(value, "\n"), f.lines[first-1:])
+	text := strings.Join(lines, "\n")
+	from := max(0, indexWord(lines[0], key[strings.LastIndexByte(key, '.')+1:]))
+	i := indexWord(text[from:], value)
 	if i < 0 {
 		return line, 0
 	}
-	return position(text[:from+i])
+	below, column := position(text[:from+i])
+	return first + below - 1, column
 }
 
 // position returns the line and column just after a text.
@@ -158,18 +146,9 @@ func position(before string) (line, column int) {
 
 // indexWord returns the first index of word at which it is not part of a longer word or number.
 func indexWord(text, word string) int {
-	inWord := func(i int) bool {
-		return i >= 0 && i < len(text) && (text[i] == '_' || '0' <= text[i] && text[i] <= '9' || isLetter(text[i]))
-	}
-	for from := 0; word != ""; {
-		i := strings.Index(text[from:], word)
-		if i < 0 {
-			break
-		}
-		if i += from; !inWord(i-1) && !inWord(i+len(word)) {
-			return i
-		}
-		from = i + 1
+	alone := regexp.MustCompile(`(?:^|\W)(` + regexp.QuoteMeta(strings.ToValidUTF8(word, "")) + `)(?:\W|$)`)
+	if found := alone.FindStringSubmatchIndex(text); found != nil && word != "" {
+		return found[2]
 	}
 	return -1
 }

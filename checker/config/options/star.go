@@ -101,13 +101,12 @@ func (r *reader) imported(c candidate) (all []candidate) {
 			others, global = inside, *c.Setting
 		}
 		for _, other := range others {
-			s, changed := *c.Setting, c
-			s.Kind, s.Value = other.Kind, other.Value
-			if c.Value != global.Value || other.Kind != configfile.Literal || other.Null {
-				s.Kind, s.Value = configfile.Computed, ""
+			c.definition = other
+			if isPlain := c.Value == global.Value && other.Kind == configfile.Literal && !other.Null; isPlain {
+				all = append(all, c.withValue(other.Kind, other.Value))
+			} else {
+				all = append(all, c.withValue(configfile.Computed, ""))
 			}
-			changed.Setting, changed.definition = &s, other
-			all = append(all, changed)
 		}
 	}
 	return all

@@ -25,10 +25,9 @@ const (
 // problemOf returns why a setting has no value to check, or nil.
 func (v *view) problemOf(c candidate) *report.SourceError {
 	o := *c.option
-	isKnown := c.Kind == configfile.Literal || c.Kind == configfile.Call
 	needsValue := !o.Loop && (o.Flag != "" || o.Values != nil) && (isSetting(o) || o.Values["true"] == nil)
 	switch {
-	case c.isValid() || !isKnown && !needsValue || v.isReplaced(c):
+	case c.isValid() || !c.isExact() && !needsValue || v.isReplaced(c):
 		return nil
 	case c.Kind == configfile.Placeholder:
 		return c.refuse(c.option, "%s is an unresolved placeholder; resolve it", c.keyName())
@@ -57,8 +56,7 @@ func (p *part) isKnown() bool {
 	case l == nil || v.flagAnswersFor(*l):
 		return true
 	case v.usesDefault(*l):
-		defaults := v.defaultLeases()
-		return len(defaults) == 0 && l.Spec.Missing == specs.LibraryDefault || slices.ContainsFunc(defaults, candidate.isValid)
+		return len(v.defaultLeases) == 0 && l.Spec.Missing == specs.LibraryDefault || slices.ContainsFunc(v.defaultLeases, candidate.isValid)
 	}
 	_, hasLease := v.leases[l.key]
 	return hasLease
@@ -77,7 +75,7 @@ func (p *part) hasLease() bool {
 func (v *view) handleUnknownParts() error {
 	var unknown []*part
 	hasLease := false
-	for _, w := range v.all() {
+	for _, w := range v.views {
 		for _, p := range w.parts {
 			for _, c := range slices.Backward(distinct(p.settings)) {
 				p.problem = cmp.Or(w.problemOf(c), p.problem)
@@ -111,17 +109,8 @@ func (v *view) handleUnknownParts() error {
 // a file with three placeholders does not take three attempts.
 func (v *view) refusePart(p *part, unknown []*part) error {
 	e := *p.problem
-	var shown []candidate
-	first, _ := v.Find(e.Option)
-	subjects := []string{cmp.Or(first.Flag, e.Option)} // two options of one flag would conflict
-	for _, other := range atMost(maxValues, unknown) {
-		shown = append(shown, other.shown()...)
-		for _, c := range distinct(other.settings) {
-			if other.view.problemOf(c) != nil && !slices.Contains(subjects, subjectOf(c)) {
-				subjects, e.MoreOptions = append(subjects, subjectOf(c)), append(e.MoreOptions, c.option.Name)
-			}
-		}
-	}
+	unknown = atMost(maxValues, unknown)
+	e.MoreOptions = mapped(v.otherUnknown(e.Option, unknown), func(o specs.Option) string { return o.Name })
 
 	if groups, isOneOpen := p.view.separateLeases(); !isOneOpen && e.Option != "" {
 		if others := p.view.otherLeases(groups, p); others != nil {
@@ -129,22 +118,28 @@ func (v *view) refusePart(p *part, unknown []*part) error {
 		}
 	}
 	hasOtherLock := slices.ContainsFunc(p.view.lockParts(), func(other *part) bool { return other.isKnown() && other.lock == nil })
-	if exclusions := v.exclusions(shown); hasOtherLock && exclusions != nil {
+	if exclusions := v.exclusions(flatMapped(unknown, (*part).shown)); hasOtherLock && exclusions != nil {
 		e.Err = fmt.Errorf("%w, or %s", e.Err, leaveOutClause(exclusions))
 	}
 	return &e
+}
+
+// otherUnknown returns the options whose values some parts leave open beside that of a first one. It has one for
+// each flag, since two would conflict.
+func (v *view) otherUnknown(first string, parts []*part) []specs.Option {
+	o, _ := v.Find(first)
+	open := flatMapped(parts, func(p *part) []candidate {
+		return filter(distinct(p.settings), func(c candidate) bool { return p.view.problemOf(c) != nil && subjectOf(c) != cmp.Or(o.Flag, first) })
+	})
+	return mapped(firsts(open, subjectOf), func(c candidate) specs.Option { return *c.option })
 }
 
 func (v *view) doubtProblem(p *part) {
 	why, remedy, _ := strings.Cut(p.problem.Err.Error(), "; ")
 	d := Doubt{Why: why, Remedy: remedy, leaveOut: v.exclusions(p.shown()), Ignores: placesToIgnore(p.shown())}
 	if o, _ := v.Find(p.problem.Option); isSetting(o) {
-		flags := []string{"--" + o.Name}
-		for _, c := range firsts(filter(p.settings, func(c candidate) bool { return p.view.problemOf(c) != nil }), subjectOf) {
-			if isSetting(*c.option) && subjectOf(c) != cmp.Or(o.Flag, o.Name) {
-				flags = append(flags, "--"+c.option.Name)
-			}
-		}
+		others := filter(v.otherUnknown(o.Name, []*part{p}), isSetting)
+		flags := mapped(slices.Insert(others, 0, o), func(o specs.Option) string { return "--" + o.Name })
 		d.Answer = "give the value with " + phrase.And(flags)
 	}
 	v.addDoubt(d)
@@ -258,7 +253,7 @@ func (v *view) reportLocks() {
 	v.doubtCalls()
 	v.doubtArguments()
 
-	covered := mapped(filter(v.parts, func(p *part) bool { return p.lock != nil && p.isKnown() }), func(p *part) lock { return *p.lock })
+	covered := locksOf(filter(v.parts, func(p *part) bool { return p.lock != nil && p.isKnown() }))
 	for _, l := range filter(covered, lock.neverExpires) { // the user asks what a lease would do
 		v.warn(v.describe(l)+". The result is about the lease of your flag.", "Give it that lease.")
 	}
@@ -268,8 +263,10 @@ func (v *view) reportLocks() {
 	v.echoRenewals(covered)
 }
 
+func locksOf(calls []*part) []lock { return mapped(calls, func(p *part) lock { return *p.lock }) }
+
 func (v *view) warnOfIgnoredLeases() {
-	locks := filter(v.selectedLocks, func(l lock) bool { return l.ignoresLease() })
+	locks := filter(v.selectedLocks, lock.ignoresLease)
 	if len(locks) == 0 {
 		return
 	}
@@ -287,27 +284,11 @@ func (v *view) isDefaultLease(c candidate) bool {
 
 func sameFlags(a, b map[string]string) bool { return maps.EqualFunc(a, b, sameValue) }
 
-// flagsWith returns the flags of a check in which some settings take the place of the lease that was read.
-func (v *view) flagsWith(lease *specs.Option, own ...candidate) map[string]string {
-	return v.otherFlags(append(v.impliedBy(*lease), lease.Flag), own)
-}
-
-// flagsWithDefault is flagsWith for the default lease. It returns nil if that is not one known value.
-func (v *view) flagsWithDefault(lease *specs.Option) map[string]string {
-	defaults := v.defaultLeases()
-	if len(defaults) > 1 || len(defaults) == 1 && !defaults[0].isValid() {
-		return nil
-	}
-	return v.flagsWith(lease, defaults...)
-}
-
 // doubtCallsAlike adds one doubt for the lock calls that have the same problem.
 func (v *view) doubtCallsAlike(calls []*part) {
-	var locks []lock
-	var shown []candidate
-	for _, p := range calls {
-		locks, shown = append(locks, *p.lock), append(shown, p.shown()...)
-		v.first.unread[p.lock.Key], v.first.unread[p.lock.key] = true, true
+	locks, shown := locksOf(calls), flatMapped(calls, (*part).shown)
+	for _, l := range locks {
+		v.views[0].unread[l.Key], v.views[0].unread[l.key] = true, true
 	}
 	l := locks[0]
 	d := Doubt{Why: v.describe(l), Places: mapped(shown, candidate.at), leaveOut: v.exclusions(shown)}

@@ -56,15 +56,16 @@ func (v *view) doubtCalls() {
 func (v *view) doubtReading(l lock) {
 	other := l.Spec.OtherReading
 	effect, affects := "never expires", specs.Expiry
+	var flags map[string]string
 	if other.Missing == specs.LibraryDefault {
 		effect, affects = "gets the lease of "+l.Spec.DefaultOption, ""
+		if isKnown := len(v.defaultLeases) == 0 || len(v.defaultLeases) == 1 && v.defaultLeases[0].isValid(); isKnown {
+			flags = v.flagsWithLease(l, v.defaultLeases...)
+		}
 	}
 	d := v.pinnable(l.call(), fmt.Sprintf("%s %s if %s", l.name(), effect, other.If))
 	d.Answer = "if not, give its lease with " + v.flagFor(l, l.option.Name)
-	d.Affects, d.Remedy = affects, other.Remedy
-	if other.Missing == specs.LibraryDefault {
-		d.Flags = v.flagsWithDefault(l.option)
-	}
+	d.Affects, d.Remedy, d.Flags = affects, other.Remedy, flags
 	v.addDoubt(d)
 }
 
@@ -79,7 +80,7 @@ func (v *view) doubtRenewal(l, renewal lock) {
 		d.Affects = specs.TakeoverTime
 		d.Answer = "give the longest that it can have with " + v.flagFor(l, l.option.Name)
 	case v.setsLease(lease):
-		d.Flags = v.flagsWith(l.option, lease)
+		d.Flags = v.flagsWithLease(l, lease)
 		d.Answer += " " + lease.duration()
 	}
 	if d.Flags == nil || !sameFlags(d.Flags, v.Flags()) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
@@ -69,18 +70,18 @@ func (v Vocabulary) roleName(flag string) []string {
 // reportOtherDurations handles a length of time that stands beside the settings of a user's
 // model without being one. Nothing says what the user's application calls the durations that
 // were not found, so it may be any of them.
-func (r *reader) reportOtherDurations(v *view, unset []specs.Option) error {
+func (v *view) reportOtherDurations(unset []specs.Option) error {
 	open := filter(mapped(unset, func(o specs.Option) string { return o.Flag }), func(flag string) bool {
-		return slices.Contains(r.Durations, flag) && r.roles[flag] != "max-pause" && r.roles[flag] != "max-delay"
+		return slices.Contains(v.Durations, flag) && v.roles[flag] != "max-pause" && v.roles[flag] != "max-delay"
 	})
-	if !r.usersModel || open == nil {
+	if !v.usersModel || open == nil {
 		return nil
 	}
 	// Every lock has these in its configuration, so their defaults are no safe guess.
-	vital := slices.IndexFunc(open, func(flag string) bool { return r.roles[flag] == "lease" || renewalName.MatchString(flag) })
-	accounted := r.accounted()
-	for c := range r.candidates {
-		isUnreadNeighbour := !accounted[c.Key] && r.parents[c.Key.Parent] && c.Kind == configfile.Literal
+	vital := slices.IndexFunc(open, func(flag string) bool { return v.roles[flag] == "lease" || renewalName.MatchString(flag) })
+	accounted := v.accounted()
+	for c := range v.candidates {
+		isUnreadNeighbour := !accounted[c.Key] && v.parents[c.Key.Parent] && c.Kind == configfile.Literal
 		if !isUnreadNeighbour || !v.includes(c) || !isLengthOfTime(c) {
 			continue
 		}
@@ -89,7 +90,7 @@ func (r *reader) reportOtherDurations(v *view, unset []specs.Option) error {
 		if vital >= 0 && c.Key.Parent != nil { // the top level of a file has the settings of other software too
 			return c.errorf("%s is not a setting of the model, but may be meant as %s; give the value, even if it is the default, with --%[2]s", place, open[vital])
 		}
-		r.addCaveat("assumed", fmt.Sprintf("%s is not a setting of the model. The result assumes that it does not set %s.", place, phrase.Or(open)))
+		v.addCaveat(report.CaveatAssumed, fmt.Sprintf("%s is not a setting of the model. The result assumes that it does not set %s.", place, phrase.Or(open)))
 		break
 	}
 	return nil

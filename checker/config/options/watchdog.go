@@ -91,8 +91,7 @@ func (v *view) readRetries() {
 			cause = hiddenOptions(at)
 		}
 		d := v.pinnable(at, cause+" may let the retries use up more of the lock's validity")
-		d.Flags = v.Flags()
-		maps.Copy(d.Flags, worst)
+		d.Flags = v.flagsWith(worst)
 		d.Answer = "give their longest time with --" + retryTimeFlag
 		v.addDoubt(d)
 	}
@@ -139,22 +138,25 @@ func (v *view) compareThreshold() {
 		interval = murphi.TimeSpan.Text(own)
 	}
 
+	// Such a doubt counts if the check fails with the library's interval between the requests.
+	doubt := func(why, answer, remedy string) {
+		d := v.pinnable(at, why)
+		d.Answer, d.Remedy = answer, remedy
+		d.Flags = v.flagsWith(map[string]string{renewFlag: formula, renewFromFlag: "request"})
+		v.addDoubt(d)
+	}
 	switch {
 	case threshold.isHidden():
-		d := v.pinnable(at, hiddenOptions(at)+" may renew the lock later than checked")
-		d.Answer, d.Remedy = "add the file that sets "+name, "set it in this one"
-		v.doubtInterval(d, formula)
+		doubt(hiddenOptions(at)+" may renew the lock later than checked", "add the file that sets "+name, "set it in this one")
 	case threshold.isUnknown:
-		d := v.pinnable(at, name+" has a value that lockcheck cannot read, so the lock may be renewed later than checked")
-		d.Answer, d.Remedy = "give the settings as flags in place of --config", "write a literal"
-		v.doubtInterval(d, formula)
+		why := name + " has a value that lockcheck cannot read, so the lock may be renewed later than checked"
+		doubt(why, "give the settings as flags in place of --config", "write a literal")
 	case own == nil || checked == nil || checked.Cmp(own) < 0:
-		d := v.pinnable(at, fmt.Sprintf("with %s, the lock is renewed later than checked, every %s", cause, interval))
-		d.Answer, d.Remedy = "check that with --"+renewFlag+" "+phrase.Shell(interval), "raise "+name
+		answer := "check that with --" + renewFlag + " " + phrase.Shell(interval)
 		if !threshold.isInFile() {
-			d.Answer += ", or add the file that sets it"
+			answer += ", or add the file that sets it"
 		}
-		v.doubtInterval(d, formula)
+		doubt(fmt.Sprintf("with %s, the lock is renewed later than checked, every %s", cause, interval), answer, "raise "+name)
 	case checked.Cmp(own) == 0:
 		// Otherwise a longer lease would seem to leave more time for a pause, and be recommended.
 		v.flags[renewFlag] = assignment{value: formula, origin: v.flags[renewFlag].origin}
@@ -162,14 +164,6 @@ func (v *view) compareThreshold() {
 	case own.Sign() > 0: // the check errs towards UNSAFE
 		v.addEcho(fmt.Sprintf("%s: with %s, the lock is renewed earlier than checked, every %s", at.place(), cause, interval))
 	}
-}
-
-// doubtInterval adds a doubt that counts if the check fails with another interval between the requests.
-func (v *view) doubtInterval(d Doubt, interval string) {
-	d.Flags = v.Flags()
-	d.Flags[renewFlag] = interval
-	d.Flags[renewFromFlag] = "request"
-	v.addDoubt(d)
 }
 
 func (v *view) valueOf(flag string) string { return cmp.Or(v.Flags()[flag], v.defaults[flag]) }

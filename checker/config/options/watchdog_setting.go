@@ -49,7 +49,7 @@ func (v *view) readNumber(setting specs.NumberSetting, worse direction) worstCas
 	inForce := ofCalls
 	if someLockInherits := len(ofCalls) < max(1, len(v.selectedLocks)); someLockInherits {
 		inForce = slices.Concat(inForce, ofClients, v.hiddenNumbers(slices.Concat(ofClients, elsewhere), worse))
-		if len(ofClients) < max(1, v.clients()) {
+		if len(ofClients) < max(1, len(flatMapped(v.files, v.clients))) {
 			inForce = append(inForce, number{value: setting.Default})
 		}
 	} else {
@@ -91,10 +91,9 @@ func (v *view) numbersOf(setting specs.NumberSetting, worse direction) (ofClient
 // writes this setting out, or another file has it.
 func (v *view) hiddenNumbers(shown []number, worse direction) (hidden []number) {
 	for _, f := range v.files {
-		for _, creation := range f.Creations {
+		for _, creation := range v.clients(f) {
 			supplies := func(n number) bool { return n.at.in != f || n.at.Creation == creation && n.at.Spread == 0 }
-			isClient := strings.HasSuffix(creation.Key.Name, v.watchdog.Client)
-			if isClient && creation.HidesOptions && !slices.ContainsFunc(shown, supplies) {
+			if creation.HidesOptions && !slices.ContainsFunc(shown, supplies) {
 				hidden = append(hidden, numberOf(candidate{located: located{&creation.Setting, f}, match: match{keys: 1}}, worse))
 			}
 		}
@@ -105,7 +104,7 @@ func (v *view) hiddenNumbers(shown []number, worse direction) (hidden []number) 
 // isNumberInEffect ignores the selection, because a client's settings stand apart from its locks.
 func (v *view) isNumberInEffect(c candidate) bool {
 	hasValue := c.Kind != configfile.Collection && c.Kind != configfile.Mention && c.Kind != configfile.Call && !c.Null && !c.Empty
-	return hasValue && slices.ContainsFunc(v.all(), func(w *view) bool { return w.inEffect(c.located) })
+	return hasValue && slices.ContainsFunc(v.views, func(w *view) bool { return w.inEffect(c.located) })
 }
 
 func numberOf(c candidate, worse direction) number {
@@ -130,14 +129,9 @@ func (v *view) callWith(c candidate) (call *configfile.LockCall, found bool) {
 	return call, call != nil
 }
 
-// clients counts the places at which the code creates one.
-func (v *view) clients() (n int) {
-	for _, f := range v.files {
-		for _, creation := range f.Creations {
-			if strings.HasSuffix(creation.Key.Name, v.watchdog.Client) {
-				n++
-			}
-		}
-	}
-	return n
+// clients returns the places at which a file creates one.
+func (v *view) clients(f *file) []*configfile.Creation {
+	return filter(f.Creations, func(creation *configfile.Creation) bool {
+		return strings.HasSuffix(creation.Key.Name, v.watchdog.Client)
+	})
 }
