@@ -69,7 +69,7 @@ func TestValuesInEachFormat(t *testing.T) {
 		{"a.yml", "a: '{ttl: 5'\nb: '{\"ttl\": 5'", ""},
 		{"a.yml", "help: |\n  ttl: 5\n", "2:5 mention"},
 		{"a.yml", "a: 1\nb: 2\n\tc: 3", "a.yml:3: invalid YAML: a tab in the indentation; use spaces"},
-		{"a.yml", "a: 1\nb: `\n\t", "a.yml:2: invalid YAML: found character that cannot start any token"},
+		{"a.yml", "a: 1\nb: `\n\t", "a.yml:2: invalid YAML: found character that cannot start any token; correct it, or if it is a template, render it first"},
 
 		{"stdin", "a=b: c\nttl=5: 6", "2:5: 6"},
 		{"stdin", "'a=b': c\nd: {ttl: 5}", "2:5"},

@@ -3,16 +3,10 @@ package configfile
 import (
 	"errors"
 	"io"
-	"strconv"
+	"sort"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
-)
-
-var (
-	errorLine = pattern(`^yaml: line (\d+): (.*)`)
-	// The parser leaves out the number of the first line.
-	firstLineError = pattern(`^yaml: ((?:found|did not find|mapping values|block sequence) .*)`)
 )
 
 // yamlTrees returns the root of each document.
@@ -25,38 +19,33 @@ func yamlTrees(text string) ([]*yaml.Node, error) {
 			return roots, nil
 		}
 		if err != nil {
-			return nil, yamlError(text, err)
+			return nil, err
 		}
 		roots = append(roots, document.Content...)
 	}
 }
 
-var tabIndent = pattern(`(?m)^ *\t`)
+// fixedMessage matches the parser's messages that do not quote the text. It leaves out the number of the first line.
+var fixedMessage = pattern(`^yaml: (?:line \d+: (.*)|((?:found|did not find|mapping values|block sequence) .*))`)
 
-// yamlError repeats only the parser's fixed messages: the others quote the text.
+// yamlError finds the line of a syntax error. The parser names the start of the enclosing block, if anything,
+// so this looks for the shortest start of the text that has the same error.
 func yamlError(text string, err error) error {
-	line, cause := 0, "invalid YAML"
-	if match := errorLine().FindStringSubmatch(err.Error()); match != nil {
-		line, _ = strconv.Atoi(match[1])
-		cause += ": " + match[2]
+	lines := strings.SplitAfter(text, "\n")
+	i := sort.Search(len(lines)-1, func(i int) bool {
+		_, earlier := yamlTrees(strings.Join(lines[:i+1], ""))
+		return earlier != nil && earlier.Error() == err.Error()
+	})
+
+	cause := "invalid YAML"
+	if strings.HasPrefix(strings.TrimLeft(lines[i], " "), "\t") {
+		return syntaxError(i+1, cause+": a tab in the indentation; use spaces")
+	} else if match := fixedMessage().FindStringSubmatch(err.Error()); match != nil {
+		cause += ": " + match[1] + match[2]
 	} else if strings.Contains(err.Error(), "unknown anchor") {
 		cause += ": an alias has no anchor"
-	} else if match := firstLineError().FindStringSubmatch(err.Error()); match != nil {
-		line, cause = 1, cause+": "+match[1]
 	}
-	if strings.Contains(cause, "tab character") || strings.Contains(cause, "cannot start any token") {
-		// The parser may name the line on which the previous value began.
-		ends := indexLines(text)
-		for _, tab := range tabIndent().FindAllStringIndex(text, -1) {
-			if n := ends.line(tab[0]); n == line || n > line && strings.Contains(cause, "tab character") {
-				return syntaxError(n, "invalid YAML: a tab in the indentation; use spaces")
-			}
-		}
-	}
-	if strings.Contains(text, "{{") {
-		cause += "; if it is a template, render it first"
-	}
-	return syntaxError(line, cause)
+	return syntaxError(i+1, cause+"; correct it, or if it is a template, render it first")
 }
 
 var (
@@ -73,7 +62,11 @@ func (p *parser) yamlOrTemplate(text string) ([]*yaml.Node, error) {
 	}
 	p.branches = true
 	text = directive().ReplaceAllStringFunc(text, lineEnds)
-	return yamlTrees(inserted().ReplaceAllLiteralString(text, "$_.$_"))
+	text = inserted().ReplaceAllLiteralString(text, "$_.$_")
+	if roots, err = yamlTrees(text); err != nil {
+		return nil, yamlError(text, err)
+	}
+	return roots, nil
 }
 
 // lineEnds blanks text and keeps the numbers of the lines after it.
