@@ -58,7 +58,7 @@ func (v *view) listings(l specs.CountedList) (all []candidate) {
 			if old.in == c.in { // Compose's NAME=VALUE comes as a name, and then with its value
 				return sameKey && old.Line == c.Line && old.Kind == configfile.Collection
 			}
-			return sameKey && old.in.isLayer() && c.in.isLayer()
+			return sameKey && c.Part.Kind == "" && c.in.overlays(old.in)
 		})
 		all = append(all, c)
 	}

@@ -8,6 +8,7 @@ func TestCountOfEtcdAddresses(t *testing.T) {
 		unknown = "--ttl 20s | does not show how many addresses"
 		ignored = "--ttl 20s | !addresses"
 	)
+	const pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"
 	yaml := func(text, want string) scenario { return one("patroni", "p.yml", "ttl: 20\n"+text, want) }
 	env := func(text, want string) scenario { return one("patroni", "p.env", "PATRONI_TTL=20\n"+text, want) }
 	for _, s := range []scenario{
@@ -23,6 +24,8 @@ func TestCountOfEtcdAddresses(t *testing.T) {
 		one("patroni", "p.json", `{"ttl": 20, "etcd3": {"hosts": ["a", "b", "c", "d", "e"]}}`, five),
 		two("patroni", ".yml", "ttl: 20\netcd3: {hosts: [a, b, c, d, e, f, g]}", "etcd3: {hosts: [a, b, c, d, e]}", five),
 		yaml("etcd3: {hosts: [a, b, c]}\n---\netcd3: {hosts: [a, b, c, d, e]}", five),
+		two("patroni", ".yml", pod+"ttl: 20\netcd3: {hosts: [a, b, c, d, e]}", pod+"etcd3: {hosts: [a, b, c]}", five), // neither overrides
+		one("patroni", "a/application.yml", "ttl: 20\netcd3: {hosts: [a, b, c, d, e]}", five).and("b/application.yml", "etcd3: {hosts: [a, b, c]}"),
 
 		yaml("etcd3: {srv: example.org}", unknown),
 		yaml("etcd: {discovery_srv: example.org}", unknown),

@@ -172,6 +172,7 @@ func TestVariables(t *testing.T) {
 		yaml(service("command: --lease-duration=${a.t:5s}\na: {t: 9s}"), "--lease-duration 9s"),
 		yaml("containers: [{name: m, args: [--lease-duration=$(T)]}, {name: n, env: {T: 9s}}]", "--lease-duration 9s"),
 		yaml("containers: [{name: m, args: [--lease-duration=$(T)]}, {name: n, env: {T: 9s}}]\napiVersion: v1\nkind: Pod", unresolved),
+		yaml("containers: [{name: m, args: [--lease-duration=$(T)]}]\ninitContainers: [{name: n, env: {T: 9s}}]\napiVersion: v1\nkind: Pod", unresolved),
 		yaml("leaseDuration: ${T:5s}", "--lease-duration 5s").and("b.py", "x.T()"),
 	)
 }

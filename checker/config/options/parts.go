@@ -147,7 +147,7 @@ func locateInMapping(c candidate) (path, prefix string, isProcess bool, name str
 	shown := c.plainPath(spanned)
 	resource := phrase.Quote(cmp.Or(append(c.Part.ResourceNames(), c.Part.Kind)...))
 
-	process := 2 + slices.IndexFunc(names, func(name string) bool { return name == "containers" || name == "initContainers" })
+	process := 2 + slices.IndexFunc(names, holdsContainers)
 	if c.service() != "" {
 		process = 2
 	}
