@@ -48,8 +48,6 @@ type Option struct {
 	// Shared names what has the option for all locks, such as a server. A part of a file that lacks it gets
 	// that value, and not the default.
 	Shared string `yaml:"shared"`
-	// OtherDefault is one that widely used programs have in place of the library's.
-	OtherDefault *OtherDefault `yaml:"other-default"`
 	// Structure lists the product's own sections, which divide one configuration and not several locks.
 	Structure []string `yaml:"-"`
 
@@ -80,16 +78,21 @@ func (o Option) Names() []string { return slices.Concat([]string{o.Name}, o.Also
 //go:embed options.yaml
 var optionsText string
 
-// An OtherDefault may apply to a lock that lacks the option, if its file names one of the programs.
-type OtherDefault struct {
-	Value    string
-	Programs []string
+// A Program is a widely used one that has other defaults than its library. They may apply to a lock
+// whose file has one of the Names.
+type Program struct {
+	Names    []string
+	Defaults map[string]string // by flag
 }
+
+// Programs returns those that use the product. The caller must not modify them.
+func (e Entry) Programs() []Program { return optionsByEntry()[e.Name].Programs }
 
 // An optionGroup holds the settings of some products.
 type optionGroup struct {
 	Entries, Sections, Structure []string
 	Options                      []Option
+	Programs                     []Program
 	Watchdog                     *Watchdog
 }
 

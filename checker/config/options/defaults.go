@@ -2,44 +2,48 @@ package options
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
 
-// doubtOtherDefaults tries the default of each program that the files name, since they do not show which
+// doubtOtherDefaults tries the defaults of each program that the files name, since they do not show which
 // of their parts it runs in. The readings must be complete.
 func (v *view) doubtOtherDefaults() {
-	for _, o := range v.wanted {
-		if o.OtherDefault == nil {
-			continue
-		}
-		lacking := filter(v.Readings, func(r *Reading) bool { return r.kind != withBorrowed && r.Flags[o.Flag] == "" })
+	own := filter(v.Readings, func(r *Reading) bool { return r.kind != withBorrowed })
+	for _, program := range (specs.Entry{Name: v.product}).Programs() {
+		lacking := filter(own, func(r *Reading) bool { return v.leftTo(program, r) != nil })
 		for _, readings := range groupBy(lacking, func(r *Reading) *file { return r.part.first().in }) {
-			v.doubtOtherDefault(o, readings)
+			v.doubtDefaultsOf(program, readings)
 		}
 	}
 }
 
-// doubtOtherDefault adds the doubt about the readings of one file, which all lack an option.
-func (v *view) doubtOtherDefault(o specs.Option, readings []*Reading) {
-	first, other := readings[0].part.first(), o.OtherDefault
-	i := slices.IndexFunc(other.Programs, func(name string) bool { return strings.Contains(first.in.text, name) })
+// leftTo returns the options for which a reading has no value, and a program has a default.
+func (v *view) leftTo(program specs.Program, r *Reading) []specs.Option {
+	return filter(v.wanted, func(o specs.Option) bool { return program.Defaults[o.Flag] != "" && r.Flags[o.Flag] == "" })
+}
+
+// doubtDefaultsOf adds the doubt about the readings of one file.
+func (v *view) doubtDefaultsOf(program specs.Program, readings []*Reading) {
+	first, unset := readings[0].part.first(), v.leftTo(program, readings[0])
+	i := slices.IndexFunc(program.Names, func(name string) bool { return strings.Contains(first.in.text, name) })
 	if i < 0 {
 		return
 	}
 
-	d := v.pinnable(first, fmt.Sprintf("%s is not set here, and %s has a default of %s", o.Name, other.Programs[i], other.Value))
-	d.Remedy = "set it there"
-	if !hasSubject(v.everyKept(), o.Flag) { // the flag would also replace those values
-		d.Answer = "give what you deploy with --" + o.Name
+	names := mapped(unset, func(o specs.Option) string { return o.Name })
+	values := mapped(unset, func(o specs.Option) string { return program.Defaults[o.Flag] })
+	d := v.pinnable(first, fmt.Sprintf("nothing sets %s here, and %s has a default of %s", phrase.Or(names), program.Names[i], phrase.And(values)))
+	d.program, d.Remedy = program.Names[i], "set it there"
+	if !slices.ContainsFunc(unset, func(o specs.Option) bool { return hasSubject(v.everyKept(), o.Flag) }) { // a flag would also replace those values
+		d.Answer = "give what you deploy with --" + strings.Join(names, ", --")
 	}
 	for _, r := range readings {
 		changed := *r
-		changed.Flags = maps.Clone(r.Flags)
-		changed.Flags[o.Flag] = other.Value
+		changed.Flags, changed.kind = WithChanges(program.Defaults, nil, r.Flags), withBorrowed
 		d.readings = append(d.readings, &changed)
 	}
 	v.addDoubt(d)

@@ -201,10 +201,12 @@ func TestDefaultOfAProgram(t *testing.T) {
 		return Passes
 	}
 	for containers, want := range map[string]string{
-		"{name: a, image: operator, args: [--leader-elect]}":                           "",
-		"{name: a, image: csi-attacher, args: [--leader-elect]}":                       "csi-attacher has a default of 5s",
-		"{name: a, image: csi-attacher, args: [--leader-elect, --retry-period=3s]}":    "",
-		"{name: a, image: csi-attacher, args: [--leader-elect, --lease-duration=60s]}": "",
+		"{name: a, image: operator, args: [--leader-elect]}":                                      "",
+		"{name: a, image: csi-attacher, args: [--leader-elect]}":                                  "csi-attacher has a default of 5s",
+		"{name: a, image: cert-manager-controller, args: [--leader-elect]}":                       "",
+		"{name: a, image: cert-manager-controller, args: [--leader-elect, --lease-duration=20s]}": "cert-manager-controller has a default of 40s and 15s",
+		"{name: a, image: csi-attacher, args: [--leader-elect, --retry-period=3s]}":               "",
+		"{name: a, image: csi-attacher, args: [--leader-elect, --lease-duration=60s]}":            "",
 	} {
 		s := one("k8s-lease", "a.yml", deployment("a", containers), "")
 		s.writeFiles(t)
@@ -215,6 +217,35 @@ func TestDefaultOfAProgram(t *testing.T) {
 		got := strings.Join(mapped(settings.Judge(fails).Open, func(d Doubt) string { return d.Why }), "\n")
 		if !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("%s: got %q, want %q", containers, got, want)
+		}
+	}
+}
+
+func TestFailureIsOpenIfAProgramsOwnDefaultsPass(t *testing.T) {
+	for _, c := range []struct {
+		image      string
+		needs      time.Duration // the shortest lease that passes
+		lease, why string
+	}{
+		{"cert-manager-controller", 20 * time.Second, "60s", "with which the check passes, but it fails with the library's"},
+		{"cert-manager-controller", 70 * time.Second, "", "has a default of 60s, 40s and 15s"},
+		{"cert-manager-controller", 10 * time.Second, "", ""},
+		{"operator", 20 * time.Second, "", ""},
+	} {
+		s := one("k8s-lease", "a.yml", deployment("a", "{name: a, image: "+c.image+", args: [--leader-elect]}"), "")
+		settings, err := s.read([]string{s.args})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := settings.Judge(func(values Values) Outcome {
+			if lease, _ := time.ParseDuration(cmp.Or(values.Flags["lease-duration"], "15s")); lease < c.needs {
+				return Fails
+			}
+			return Passes
+		})
+		why := strings.Join(mapped(got.Open, func(d Doubt) string { return d.Why }), "\n")
+		if got.Flags["lease-duration"] != c.lease || !strings.HasSuffix(why, c.why) || (why == "") != (c.why == "") {
+			t.Errorf("%s for %v: got the flags %v and the doubts %q", c.image, c.needs, got.Flags, why)
 		}
 	}
 }
