@@ -57,15 +57,12 @@ var (
 
 // withoutMatches blanks the matches of a pattern, except those of its first group.
 func withoutMatches(text string, re *regexp.Regexp) string {
-	var kept strings.Builder
-	end := 0
-	for _, m := range re.FindAllStringSubmatchIndex(text, -1) {
-		if len(m) < 4 || m[2] < 0 {
-			kept.WriteString(text[end:m[0]] + lineEnds(text[m[0]:m[1]]))
-			end = m[1]
+	return re.ReplaceAllStringFunc(text, func(match string) string {
+		if groups := re.FindStringSubmatch(match); len(groups) > 1 && groups[1] != "" {
+			return match
 		}
-	}
-	return kept.String() + text[end:]
+		return lineEnds(match)
+	})
 }
 
 func (p *parser) document(name, text string, at place) error {

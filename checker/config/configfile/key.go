@@ -79,13 +79,6 @@ func (k *Key) last(n int) []*Key {
 // password, and only serves to recognize it. It must be neither printed nor stored.
 func (k *Key) IsCut() bool { return k.cut }
 
-// cutBelow marks the keys from k up to outer, which stays as it is.
-func (k *Key) cutBelow(outer *Key) {
-	for ; k.level() > outer.level(); k = k.Parent {
-		k.cut = true
-	}
-}
-
 var withoutSeparators = strings.NewReplacer("-", "", "_", "", ".", "")
 
 // Fold returns a name without its case style.
@@ -125,13 +118,6 @@ func (k *Key) level() int {
 	return k.depth
 }
 
-func (k *Key) root() *Key {
-	for k.Parent != nil {
-		k = k.Parent
-	}
-	return k
-}
-
 func (k *Key) endsWith(name string) bool {
 	name = withoutAddress(name)
 	return strings.Join(k.Path(1+strings.Count(name, ".")), ".") == name
@@ -168,28 +154,28 @@ func (at place) below(name string) place {
 			}
 		}
 	}
-	outer := at
 	if at.address == at.key { // most files have no lists, and then the paths are one
-		at.key = at.key.below(name)
+		at.key = at.extend(at.key, name)
 		at.address = at.key
 	} else {
-		at.key, at.address = at.key.below(name), at.address.below(name)
-	}
-	if at.cut {
-		at.key.cutBelow(outer.key)
-		at.address.cutBelow(outer.address)
+		at.key, at.address = at.extend(at.key, name), at.extend(at.address, name)
 	}
 	return at
 }
 
+// extend returns a key below another. If the place is inside a value, the new keys are cut out of that.
+func (at place) extend(outer *Key, name string) *Key {
+	inner := outer.below(name)
+	for k := inner; at.cut && k.level() > outer.level(); k = k.Parent {
+		k.cut = true
+	}
+	return inner
+}
+
 // item extends only the address.
 func (at place) item(name string) place {
-	outer := at.address
 	if name != "" {
-		at.address = at.address.below(name)
-	}
-	if at.cut {
-		at.address.cutBelow(outer)
+		at.address = at.extend(at.address, name)
 	}
 	return at
 }

@@ -31,7 +31,7 @@ func (d *Document) Outline() Outline {
 			seen[s.Part], o.parts = true, append(o.parts, s.Part)
 		}
 		if !d.Code && s.Address != nil {
-			o.topLevel[strings.ToLower(s.Address.root().Name)] = true
+			o.topLevel[strings.ToLower(s.Address.Path(maxKeys)[0])] = true
 		}
 	}
 	return o

@@ -75,7 +75,9 @@ func (p *parser) node(n *yaml.Node, at place) {
 		}
 		p.mapping(n, at)
 	case yaml.SequenceNode:
-		s.Items = countWords(n)
+		if !slices.ContainsFunc(n.Content, mayBeSeveral) {
+			s.Items = len(n.Content)
+		}
 		for _, item := range n.Content {
 			if item = dereference(item); !isCollection(item) {
 				s.Strings = append(s.Strings, item.Value)
@@ -151,11 +153,7 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 // container's env, a property in XML or a Terraform variable.
 func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
 	if name := cmp.Or(fields["name"], fields["key"], fields["option"]); name != nil && !isCollection(name) {
-		outer := at.key
-		at.key = outer.below(name.Value)
-		if at.cut {
-			at.key.cutBelow(outer)
-		}
+		at.key = at.extend(at.key, name.Value)
 		if !at.address.endsWith(name.Value) { // the item of a list already has the name
 			at = at.item(name.Value)
 		}
@@ -210,15 +208,10 @@ func itemName(n *yaml.Node) string {
 	return name
 }
 
-// countWords returns the length of a list, or 0 if an item may stand for several.
-func countWords(n *yaml.Node) int {
-	for _, item := range n.Content {
-		item = dereference(item)
-		if kindOf(item) != Literal || len(item.Value) > maxKeyLength || strings.ContainsAny(item.Value, "${%<, \n") {
-			return 0
-		}
-	}
-	return len(n.Content)
+// mayBeSeveral is false for an item of a list that is one literal word.
+func mayBeSeveral(item *yaml.Node) bool {
+	item = dereference(item)
+	return kindOf(item) != Literal || len(item.Value) > maxKeyLength || strings.ContainsAny(item.Value, "${%<, \n")
 }
 
 // sequence reads a list's strings as one command line.

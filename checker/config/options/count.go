@@ -2,6 +2,7 @@ package options
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,7 +39,7 @@ func (v *view) count(o specs.Option) {
 			flags = map[string]string{o.Flag: value + o.Unit} // more than a flag takes
 		}
 		origin := fmt.Sprintf("%s: %s, with %d addresses,", longest.place(), longest.path(), most)
-		v.assign(flags, origin, true)
+		maps.Copy(v.implied, flags)
 		v.readFiles[longest.in] = true
 		v.record(origin, o, value, flags, nil)
 	}

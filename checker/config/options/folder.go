@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -62,6 +63,9 @@ func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, er
 	}
 	l, seen := &listing{unreadable: map[string]error{}}, map[string]bool{}
 	for _, in := range firsts(slices.Concat(folders, springs), func(in Folder) string { return in.Dir }) {
+		if info, err := os.Stat(in.Dir); err != nil || !info.IsDir() { // to open a pipe would block
+			continue
+		}
 		names, err := textfile.Find(in.Dir, maxEntries, func(name string, isFolder bool) bool {
 			isThisFile := func(g *file) bool { return textfile.Same(name, g.name) }
 			if ctx.Err() != nil || seen[name] || !in.includes(name, isFolder) || slices.ContainsFunc(given, isThisFile) {

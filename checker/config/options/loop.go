@@ -144,7 +144,7 @@ func (r *reader) addLenient(o specs.Option, settings []candidate) {
 		if o.BySection {
 			origin = c.place() + ": " + o.Name + " " + c.Value
 		}
-		r.assign(m.flags, origin, true)
+		maps.Copy(r.implied, m.flags)
 		r.record(origin, o, m.value, m.flags, m.implied)
 	case o.Loop:
 		r.LoopOptions[o.Name] = Unknown

@@ -47,7 +47,7 @@ var sharedRoles = map[string]string{request.TTLFlag: "lease", request.RenewFlag:
 
 // Of returns the vocabulary of a model and its catalogue entry, which may be empty.
 func Of(m *syntax.Model, e specs.Entry) Vocabulary {
-	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: durationRoles(m), defaults: map[string]string{}, usersModel: e.Name == "", product: e.Name}
+	v := Vocabulary{Options: e.Options(), Preset: e.Params, roles: map[string]string{}, defaults: map[string]string{}, usersModel: e.Name == "", product: e.Name}
 	v.watchdog = e.Watchdog()
 	v.setsRenewal = e.TakesRenewalInterval()
 	if v.usersModel {
@@ -58,10 +58,14 @@ func Of(m *syntax.Model, e specs.Entry) Vocabulary {
 		v.defaults[p.Flag] = p.Default
 	}
 	for _, d := range murphi.Durations(m) {
+		v.roles[d.Flag] = d.Ann.Role
 		if d.Dimension != murphi.Percentage {
 			v.Durations = append(v.Durations, d.Flag)
 			v.defaults[d.Flag] = d.Ann.Default.String()
 		}
+	}
+	for _, role := range []string{"lease", "max-pause", "max-delay"} { // these have conventional names too
+		v.roles[roles.Flag(m, role)] = role
 	}
 	v.shared = map[string]string{}
 	for flag, role := range sharedRoles {
@@ -138,10 +142,8 @@ type Settings struct {
 	given         map[string]string // the origin of each option in params
 }
 
-type assignment struct {
-	value, origin string
-	fromFile      bool
-}
+// An assignment is the value that the request gives a flag.
+type assignment struct{ value, origin string }
 
 // Translate reads the parameters of a request. Unknown names are left for the model to reject.
 func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
@@ -166,8 +168,11 @@ func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
 				s.record(origin, o, value, flags, implied)
 			}
 		}
-		if other := s.assign(flags, origin, false); other != "" {
-			return nil, &Error{name, origin + " conflicts with " + other}
+		for _, flag := range slices.Sorted(maps.Keys(flags)) {
+			if old, isSet := s.flags[flag]; isSet && !sameValue(old.value, flags[flag]) {
+				return nil, &Error{name, origin + " conflicts with " + old.origin}
+			}
+			s.flags[flag] = assignment{flags[flag], origin}
 		}
 	}
 	if err := s.requireRetryTime(); err != nil {
@@ -203,17 +208,6 @@ func (s *Settings) flagsWithEffect(e effect) map[string]string {
 	}
 	maps.Copy(all, e.flags)
 	return all
-}
-
-// assign sets flags, or returns the origin of a different earlier value.
-func (s *Settings) assign(flags map[string]string, origin string, fromFile bool) (conflict string) {
-	for _, flag := range slices.Sorted(maps.Keys(flags)) {
-		if old, ok := s.flags[flag]; ok && !sameValue(old.value, flags[flag]) {
-			return old.origin
-		}
-		s.flags[flag] = assignment{flags[flag], origin, fromFile}
-	}
-	return ""
 }
 
 // notGiven returns the implied flags that the request does not set itself.

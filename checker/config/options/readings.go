@@ -123,13 +123,11 @@ func (p *part) valuesOf(subject string) []candidate {
 
 func (v *view) newLending() *lending {
 	l := &lending{view: v, defaults: map[string][]candidate{}}
-	for _, p := range v.parts {
-		for _, c := range p.settings {
-			subject := subjectOf(c)
-			l.subjects = appendNew(l.subjects, subject)
-			if v.isDefaultSetting(c) && v.problemOf(c) == nil {
-				l.defaults[subject] = distinct(append(l.defaults[subject], c))
-			}
+	for _, c := range flatMapped(v.parts, func(p *part) []candidate { return p.settings }) {
+		subject := subjectOf(c)
+		l.subjects = appendNew(l.subjects, subject)
+		if v.isDefaultSetting(c) && v.problemOf(c) == nil {
+			l.defaults[subject] = distinct(append(l.defaults[subject], c))
 		}
 	}
 
@@ -159,11 +157,8 @@ func (l *lending) withShared(p *part, readings []*Reading) []*Reading {
 		}
 		for _, r := range atMost(maxReadings+1, readings) {
 			for _, sharer := range sharers {
-				sets := [][]candidate{slices.DeleteFunc(slices.Clone(r.settings), isOwners)}
-				for _, subject := range l.subjects {
-					sets = extended(sets, sharer.valuesOf(subject))
-				}
-				for _, set := range sets {
+				rest := slices.DeleteFunc(slices.Clone(r.settings), isOwners)
+				for _, set := range extended([][]candidate{rest}, mapped(l.subjects, sharer.valuesOf)...) {
 					shared := *r
 					shared.settings, shared.sharers = set, append(slices.Clip(r.sharers), sharer)
 					extendedReadings = append(extendedReadings, &shared)
@@ -245,33 +240,23 @@ func (l *lending) readingsOf(p *part) (all []*Reading) {
 
 	add(sets, withDefault, nil)
 	for _, lender := range lenders {
-		borrowed := sets
-		for _, subject := range lent[lender] {
-			borrowed = extended(borrowed, lender.valuesOf(subject))
-		}
-		add(borrowed, withBorrowed, lender)
+		add(extended(sets, mapped(lent[lender], lender.valuesOf)...), withBorrowed, lender)
 	}
 	// One configuration may also be spread over several parts, each with options of its own.
 	if offers := slices.Concat(slices.Collect(maps.Values(lent))...); len(lenders) > 1 && len(offers) == len(lacking) {
-		for _, c := range lacking {
-			sets = extended(sets, []candidate{c})
-		}
-		add(sets, withBorrowed, lenders[0])
+		add(mapped(sets, func(set []candidate) []candidate { return slices.Concat(set, lacking) }), withBorrowed, lenders[0])
 	}
 	return all
 }
 
-// extended returns each set with each of some values, or the sets if there are none.
-func extended(sets [][]candidate, values []candidate) (longer [][]candidate) {
-	if len(values) == 0 {
-		return sets
+// extended returns each set with one value from each of some lists. It skips an empty list.
+func extended(sets [][]candidate, lists ...[]candidate) [][]candidate {
+	for _, values := range filter(lists, func(values []candidate) bool { return len(values) > 0 }) {
+		sets = flatMapped(atMost(maxReadings+1, sets), func(set []candidate) [][]candidate {
+			return mapped(values, func(c candidate) []candidate { return append(slices.Clip(set), c) })
+		})
 	}
-	for _, set := range atMost(maxReadings+1, sets) {
-		for _, c := range values {
-			longer = append(longer, append(slices.Clip(set), c))
-		}
-	}
-	return longer
+	return sets
 }
 
 func (v *view) effectOf(p *part, settings []candidate) effect {

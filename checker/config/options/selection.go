@@ -68,19 +68,9 @@ type selection struct {
 	// narrowed says of each role whether the selection has a setting in it. The other roles
 	// are not restricted, so that a job keeps its defaults and its queue.
 	narrowed [roleCount]bool
-	// neighbours holds the sections in which a selector names one option's own key. It chooses
-	// among the values of that option, so the section's other options stay unless they are selected elsewhere.
-	neighbours map[neighbourhood]bool
-	subjects   map[string]bool // of the selected settings
-}
-
-type neighbourhood struct {
-	slot
-	extra string
-}
-
-func (c candidate) neighbourhood() neighbourhood {
-	return neighbourhood{slotOf(c.Part, c.Address.Parent), c.extra}
+	// isNeighbour is for a part in which a selector names one option's own key. That chooses among
+	// the values of the option, so the part's other options stay unless they are selected elsewhere.
+	isNeighbour func(candidate) bool
 }
 
 func (r *reader) newSelection() selection {
@@ -107,14 +97,15 @@ func (r *reader) newSelection() selection {
 
 // narrow works out which roles the selectors restrict.
 func (r *reader) narrow(s *selection) {
-	s.neighbours, s.subjects = map[neighbourhood]bool{}, map[string]bool{}
-	for _, c := range r.named {
-		if s.matches(c.located) {
-			s.narrowed[s.role(c)], s.subjects[subjectOf(c)] = true, true
-		}
-		if s.pointsAtKey(c) && !c.in.Code {
-			s.neighbours[c.neighbourhood()] = true
-		}
+	selected := filter(r.named, func(c candidate) bool { return s.matches(c.located) })
+	subjects := setOf(selected, subjectOf)
+	parts := setOf(filter(selected, func(c candidate) bool { return s.pointsAtKey(c) && !c.in.Code }), r.idOf)
+	s.isNeighbour = func(c candidate) bool {
+		return len(parts) > 0 && c.option != nil && !subjects[subjectOf(c)] && parts[r.idOf(c)]
+	}
+
+	for _, c := range selected {
+		s.narrowed[s.role(c)] = true
 	}
 	isInSelectedJob := func(c candidate) bool { return c.Job != "" && s.matches(c.located) }
 	if s.hasJobs && r.settingsThat(isInSelectedJob) != nil { // it may have no option of its own
@@ -178,10 +169,6 @@ func (s *selection) restricts(f *file) bool {
 func (s *selection) keeps(c candidate) bool {
 	isSelected := !s.restricts(c.in) || !s.narrowed[s.role(c)] || s.matches(c.located) || s.isNeighbour(c)
 	return isSelected && !s.excludes(c.located)
-}
-
-func (s *selection) isNeighbour(c candidate) bool {
-	return len(s.neighbours) > 0 && c.option != nil && !s.subjects[subjectOf(c)] && s.neighbours[c.neighbourhood()]
 }
 
 // pointsAtKey reports whether a selector ends in the setting's own key.

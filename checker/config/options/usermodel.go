@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -43,18 +42,6 @@ func paramsAndRates(m *syntax.Model) (all []specs.Option) {
 		}
 	}
 	return all
-}
-
-// durationRoles returns the role of each duration that has one, by flag.
-func durationRoles(m *syntax.Model) map[string]string {
-	byFlag := map[string]string{}
-	for _, d := range murphi.Durations(m) {
-		byFlag[d.Flag] = d.Ann.Role
-	}
-	for _, role := range []string{"lease", "max-pause", "max-delay"} { // these have conventional names too
-		byFlag[roles.Flag(m, role)] = role
-	}
-	return byFlag
 }
 
 // roleName returns the role of a duration as a further key for it, unless that is ambiguous.
