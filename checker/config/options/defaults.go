@@ -38,8 +38,9 @@ func (v *view) doubtDefaultsOf(program specs.Program, readings []*Reading) {
 	values := mapped(unset, func(o specs.Option) string { return program.Defaults[o.Flag] })
 	d := v.pinnable(first, fmt.Sprintf("nothing sets %s here, and %s has a default of %s", phrase.Or(names), program.Names[i], phrase.And(values)))
 	d.program, d.Remedy = program.Names[i], "set it there"
-	if !slices.ContainsFunc(unset, func(o specs.Option) bool { return hasSubject(v.everyKept(), o.Flag) }) { // a flag would also replace those values
-		d.Answer = "give what you deploy with --" + strings.Join(names, ", --")
+	isSetElsewhere := func(o specs.Option) bool { return hasSubject(v.everyKept(), o.Flag) }
+	if !slices.ContainsFunc(unset, isSetElsewhere) { // a flag would also replace that value
+		d.Answer = "give what you deploy with " + phrase.And(mapped(names, func(name string) string { return "--" + name }))
 	}
 	for _, r := range readings {
 		changed := *r

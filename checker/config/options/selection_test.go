@@ -143,3 +143,8 @@ func TestWhatASelectionLeavesOut(t *testing.T) {
 		one("redis-py", "a.py#L1", "x = 1", "a.py#L1: line 1 sets no option").and("b.py", "r.lock('a')"),
 	)
 }
+
+func TestSelectedKeyKeepsTheOtherOptionsOfItsPart(t *testing.T) {
+	const containers = "{name: m, args: [--lease-duration=60s], env: [{name: RETRY_PERIOD, value: 3s}]}, {name: n, args: [--renew-deadline=9s]}"
+	one("k8s-lease", "a.yml#m.args.lease-duration", deployment("a", containers), "--lease-duration 60s --retry-period 3s | left out: a.yml:4: renew-deadline").check(t)
+}
