@@ -216,7 +216,8 @@ func (d Doubt) IsSettledBy(o Occurrence) bool {
 
 // IsAbout reports whether an occurrence is at one of the doubt's places.
 func (d Doubt) IsAbout(o Occurrence) bool {
-	return slices.ContainsFunc(d.Places, func(p Place) bool { return p.File == o.File && (p.Line == o.Line || p.Line == 0) })
+	isAt := func(p Place) bool { return p.File == o.File && (p.Line == o.Line || p.Line == 0) }
+	return !o.LeavesOut && slices.ContainsFunc(d.Places, isAt)
 }
 
 // An Occurrence is a place where the name of an option occurs, which a gate pins.
@@ -240,6 +241,8 @@ type Occurrence struct {
 	Template bool // a template fills it in or tests it, so no check can read it
 	// IsDoubt says that it stands for a doubt, which its pin settles. It needs no pin otherwise.
 	IsDoubt bool
+	// LeavesOut says that its pin leaves out a part or a profile. Another doubt on its line must not do that.
+	LeavesOut bool
 	// InLockCall marks a place that moves with a lock call, and IsLock the one that stands for the call or its lease.
 	InLockCall, IsLock bool
 	LockKey            string // of that call, as a result shows it, or ""

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/report"
 	"lockcheck/specs"
 )
 
@@ -183,5 +184,18 @@ func TestLocksOfOtherSourceFilesArePlaces(t *testing.T) {
 		if got := listOccurrences(t, "redis-py", Folder{Dir: "."}, File{Name: "a.yml"}); got != "lock_timeout = read"+c.want {
 			t.Errorf("%s with %q: got %s", c.name, c.text, got)
 		}
+	}
+}
+
+func TestDoubtIsNotAboutThePinThatLeavesOutItsPart(t *testing.T) {
+	s := one("k8s-lease", "a.yml", deployment("a", "{name: csi-attacher, args: [--leader-election-namespace=a]}"), "")
+	settings, files := s.request([]string{s.args})
+	places, _, err := Occurrences(t.Context(), []Check{{settings, files}}, Folder{})
+	if err != nil || len(places) != 2 || len(settings.Doubts) != 1 {
+		t.Fatalf("got the places %v, the doubts %v and the error %v", places, settings.Doubts, err)
+	}
+	about := filter(places, report.Doubt{Places: settings.Doubts[0].Places}.IsAbout)
+	if len(about) != 1 || strings.Contains(about[0].Key, string(withDefault)) {
+		t.Errorf("the doubt is about %v", about)
 	}
 }

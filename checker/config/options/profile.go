@@ -214,5 +214,5 @@ func (r *reader) leavesOutProfile(name string) bool {
 
 // profilePin returns the pin with which a gate leaves a profile or a cloud platform out.
 func (r *reader) profilePin(name string) report.Occurrence {
-	return report.Occurrence{File: r.files[0].name, Key: "the profile " + name + report.DoubtPlace, Line: 1, Selected: true, IsDoubt: true}
+	return report.Occurrence{File: r.files[0].name, Key: "the profile " + name + report.DoubtPlace, Line: 1, Selected: true, IsDoubt: true, LeavesOut: true}
 }

@@ -293,7 +293,7 @@ func (p *part) pin(kind readingKind) report.Occurrence {
 	c := p.first()
 	return report.Occurrence{
 		File: c.in.name, Key: c.placeKey() + ", " + string(kind) + report.DoubtPlace, Line: c.Line,
-		Selected: true, IsDoubt: true, InLayer: c.in.isLayer(),
+		Selected: true, IsDoubt: true, LeavesOut: true, InLayer: c.in.isLayer(),
 	}
 }
 
