@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockcheck/checker/plan/internal/resolve"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
@@ -48,8 +49,12 @@ func (t *Target) AsksForProof(req *request.Request) bool {
 	return lifted.AnyClients != ""
 }
 
-// CheckParam is [murphi.CheckParam], but its problem with a number of clients also names "any".
+// CheckParam is [murphi.CheckParam], but its problem with a number of clients also names "any", and
+// that with a misplaced duration the right flag.
 func (t *Target) CheckParam(flag, value string) (problem, hint string) {
+	if err := resolve.MisplacedDuration(t.Peek(), flag, value); err != nil {
+		return err.Error(), ""
+	}
 	problem, hint = murphi.CheckParam(t.Peek(), flag, value)
 	if problem != "" && t.NeedsProof(flag, request.Any) {
 		problem += "; --" + flag + " any asks for a proof"

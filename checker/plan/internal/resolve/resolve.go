@@ -183,6 +183,9 @@ func productHint(protocol specs.Entry) string {
 func (rs *resolver) params() (map[string]string, error) {
 	entry, given := rs.lock.Facts(), rs.req.Params
 	for _, flag := range slices.Sorted(maps.Keys(given)) {
+		if err := MisplacedDuration(rs.model, flag, given[flag]); err != nil {
+			return nil, request.Invalid(flag, given[flag], err)
+		}
 		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !rs.config().IsRepair(flag, given[flag]) {
 			err := fmt.Errorf("--%s %s contradicts %s, which means --%s %s%s", flag, phrase.Quote(given[flag]), rs.lock.Name, flag, fixed, productHint(entry))
 			return nil, request.Invalid(flag, given[flag], err)
