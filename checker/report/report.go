@@ -231,6 +231,8 @@ type Alternatives struct {
 	// FewerClients holds the arguments of a smaller check that keeps every fault, if the default
 	// number of clients is more than a race needs. Otherwise it is "".
 	FewerClients string
+	// MostClients is the largest number that gets a search instead of a proof, if the request has a larger one.
+	MostClients int
 }
 
 // Cover is the kind of a property result that stands for a cover: its trace

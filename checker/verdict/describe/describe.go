@@ -167,9 +167,19 @@ func describeAnyClients(ctx context.Context, p *plan.Plan, res *checker.Result) 
 		r.Alternatives.RunDir = false // a proof has no checkpoints
 	}
 	if res.Verdict == checker.Incomplete && res.Proof.Clients >= p.Clients() && res.AwaitsProof() {
-		r.Alternatives = &report.Alternatives{Exact: exactCommand(p, res.Proof.Clients)}
+		r.Alternatives = &report.Alternatives{Exact: exactCommand(p, res.Proof.Clients), MostClients: mostClients(p)}
 	}
 	return r
+}
+
+// mostClients returns [report.Alternatives.MostClients], or 0.
+func mostClients(p *plan.Plan) int {
+	flag := p.Target.ClientsFlag()
+	if flag == "" || p.Request.AnyClients == request.Any {
+		return 0
+	}
+	_, most := subject.ClientRange(p.Target.Peek(), flag)
+	return most
 }
 
 // exactSize returns the [report.Report.ExactSize] of a result.

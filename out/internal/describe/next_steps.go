@@ -3,6 +3,7 @@ package describe
 import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
 )
 
 // nextSteps suggests what to do after a result.
@@ -59,6 +60,9 @@ func pastLimit(r *report.Report) (facts Facts) {
 	a := r.Alternatives
 	if a != nil && a.Exact != "" {
 		facts = facts.WithCommands("Check", CheckCommand(r, a.Exact))
+		if a.MostClients > 0 {
+			facts = facts.With("Clients", "a check can search at most "+prose.Plural(a.MostClients, "client")+"; a larger number needs the proof")
+		}
 		if kind == checker.LimitUnsupported { // its hint says no more
 			return facts
 		}
