@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice"
+	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -58,6 +59,21 @@ func TestValueThatOnlyAnotherFaultExercisesGetsANote(t *testing.T) {
 		r := completed(t, plantest.Plan(c.target, c.words))
 		equal(t, c.words, r.Notes, c.want)
 		equal(t, "caveats that could fail a gate", r.CaveatList.Of(report.CaveatIgnored, report.CaveatUntested), "[]")
+	}
+}
+
+func TestResultWithFurtherPartsGetsNoNote(t *testing.T) {
+	for name, edit := range map[string]func(*request.Request){
+		"proof":       func(req *request.Request) { req.Prove = true },
+		"fairness":    func(req *request.Request) { req.Fair = true },
+		"requirement": func(req *request.Request) { req.MaxFailover = "1m" },
+	} {
+		p := plantest.Plan(plantest.Text(retrying), "retry=true")
+		r := plantest.Must(plantest.Check(t.Context(), p))
+		edit(&p.Request)
+		if err := cause.NoteUnexercised(t.Context(), p, r); err != nil || len(r.Notes) > 0 {
+			t.Errorf("%s: got %v and %v", name, r.Notes, err)
+		}
 	}
 }
 
