@@ -21,7 +21,9 @@ type Takeover struct {
 	Options map[string]string `yaml:"options"`
 	// Shorten lists the settings that shorten a wait, other than the lease. It replaces the inherited list.
 	Shorten []Shortening `yaml:"shorten"`
-	Assumes string       `yaml:"assumes"` // a clause
+	// Together is for a lock whose wait no lease bounds. It is inherited with Shorten.
+	Together Together `yaml:"together"`
+	Assumes  string   `yaml:"assumes"` // a clause
 	// Quorum is set if the lock expires on each of several nodes, by that node's clock.
 	Quorum *Quorum `yaml:"quorum"`
 }
@@ -64,6 +66,20 @@ type Shortening struct {
 	Lower []string `yaml:"lower"`
 }
 
+// Together lists options that bound a wait only in combination. A search for settings scales them all
+// by one step, so they keep their proportions.
+type Together struct {
+	Options []Proportion `yaml:"options"`
+	Price   string       `yaml:"price"` // a clause
+}
+
+// Proportion gives an option of [Together] its value: a duration of some steps, or else a fixed count.
+type Proportion struct {
+	Name  string `yaml:"name"`
+	Steps int    `yaml:"steps"`
+	Count int    `yaml:"count"`
+}
+
 func (t *Takeover) inherit(base Takeover) {
 	t.Waits = slices.Concat(base.Waits, t.Waits)
 	t.Options = overlay(base.Options, t.Options)
@@ -72,5 +88,6 @@ func (t *Takeover) inherit(base Takeover) {
 	t.Quorum = cmp.Or(t.Quorum, base.Quorum)
 	if t.Shorten == nil {
 		t.Shorten = base.Shorten
+		t.Together = base.Together
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/advice/internal/cause"
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/repair"
+	"lockcheck/checker/advice/internal/requirement"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/subject"
@@ -44,7 +45,7 @@ func (b adviceBuilder) decidesEverything() bool {
 	return !b.plan.Request.Quick && !b.plan.Request.Selected
 }
 
-// An exposureSearch sets the Exposure of a report, as [addExposure] does.
+// An exposureSearch sets the Exposure of a report, as [adviceBuilder.addExposure] does.
 type exposureSearch func(context.Context, *plan.Plan, *report.Report) (*repair.Search, error)
 
 // addExposureOfSmallest runs add on the smallest check that shows the same violation, such
@@ -71,9 +72,9 @@ func (b adviceBuilder) addExposureOfSmallest(ctx context.Context, check *plan.Pl
 
 // addExposure sets r.Exposure: the fix for an UNSAFE, or what other faults would do to a SAFE. It
 // returns the search for repairs if r has a violation, so that the list of repairs can continue it.
-func addExposure(ctx context.Context, check *plan.Plan, r *report.Report) (repairs *repair.Search, err error) {
+func (b adviceBuilder) addExposure(ctx context.Context, check *plan.Plan, r *report.Report) (repairs *repair.Search, err error) {
 	if violation := r.Violation(); violation != nil {
-		repairs = repair.New(check, violation, repair.Quick)
+		repairs = b.newRepairs(check, violation)
 	}
 	if len(check.Properties) == 0 {
 		return repairs, nil
@@ -86,6 +87,14 @@ func addExposure(ctx context.Context, check *plan.Plan, r *report.Report) (repai
 		r.Exposure, err = exposure.OfSafe(ctx, check)
 	}
 	return repairs, err
+}
+
+// newRepairs returns the search for a fix on a check that may be derived from the user's. That fix must
+// meet the user's requirements.
+func (b adviceBuilder) newRepairs(check *plan.Plan, violation *checker.PropertyResult) *repair.Search {
+	repairs := repair.New(check, violation, repair.Quick)
+	repairs.Requirements = requirement.Of(b.plan)
+	return repairs
 }
 
 // adviceSize returns the check on which to search for the advice of a report, and the flags that set
@@ -182,6 +191,11 @@ func AddMargin(ctx context.Context, p *plan.Plan, r *report.Report) error {
 	}
 
 	foundNoLimit := r.Margin.FirstUnsafe == ""
+	if foundNoLimit && needsNoLatency(ctx, p, r.Margin.Flag, r.Margin.End) {
+		r.Notes = append(r.Notes, latencyNote(p, r.Margin.Fault))
+		r.Margin = nil
+		return err
+	}
 	if foundNoLimit && r.CaveatList.HidesRuns() {
 		r.Margin = nil
 		return err

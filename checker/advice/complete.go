@@ -93,7 +93,7 @@ func (b adviceBuilder) addAdvice(ctx context.Context) error {
 	}
 
 	budgeted := budget.Shared(ctx, budget.AdviceWork+budget.Work(r.Result))
-	small, repairs, err := b.addExposureOfSmallest(budgeted, check, addExposure)
+	small, repairs, err := b.addExposureOfSmallest(budgeted, check, b.addExposure)
 	if err != nil {
 		return err
 	}
@@ -188,7 +188,7 @@ func completePlain(ctx context.Context, p *plan.Plan, r *report.Report, d Detail
 	}
 
 	if !p.Target.HasPlainTokens() {
-		if _, err := addExposure(budget.Shared(ctx, budget.AdviceWork), p, r); err != nil {
+		if _, err := (adviceBuilder{p, r, d}).addExposure(budget.Shared(ctx, budget.AdviceWork), p, r); err != nil {
 			return err
 		}
 		noteAdviceSize(p, r.Exposure, asked)

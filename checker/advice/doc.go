@@ -6,7 +6,8 @@
 // that remain with it (exposure), any second finding, and the limits on durations (limits). The candidates
 // for a fix are the repairs of the catalogue entry, or else the model's repair annotations. If a check is
 // larger than usual, cause.Smallest first shrinks it. A long result also gets the list of repairs, and a replay
-// of the trace under the first that works. Package probe caches the answer of each trial.
+// of the trace under the first that works. Package probe caches the answer of each trial. Trials are about
+// safety alone, so package requirement tries a repair with --outage and --max-failover before it is offered.
 //
 // An analysis keeps to these rules:
 //

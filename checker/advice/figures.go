@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker/advice/internal/exposure"
 	"lockcheck/checker/advice/internal/recommend"
+	"lockcheck/checker/advice/internal/requirement"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/plan/subject"
@@ -64,13 +65,15 @@ func AdvisedTolerances(ctx context.Context, p *plan.Plan) (*report.Tolerances, e
 		if checkErr != nil { // the model has only a timed meaning
 			return
 		}
-		query := exposure.Query{Kinds: noKinds(), RepairOf: new(check)}
+		query := exposure.Query{Kinds: noKinds(), RepairOf: new(check), Requirements: requirement.Of(p)}
 		repairs, repairsErr = exposure.Survey(budget.Shared(ctx, budget.SurveyWork), check, query)
 	}
 	subject.Together(&p.Config, findTolerances, findRepairs)
 	if err := cmp.Or(tolerancesErr, repairsErr); err != nil {
 		return nil, err
 	}
+
+	noteLatency(ctx, p, tolerances)
 
 	harms := tolerances.Exposure
 	if repairs != nil && harms != nil {

@@ -104,7 +104,7 @@ func (b adviceBuilder) addFlaw(ctx context.Context, found *plan.Plan, shown *rep
 		return err
 	}
 	ctx = budget.Shared(ctx, budget.AdviceWork)
-	_, repairs, err := adviceBuilder{found, shown, b.details}.addExposureOfSmallest(ctx, check, addOnlyFix)
+	_, repairs, err := adviceBuilder{found, shown, b.details}.addExposureOfSmallest(ctx, check, b.addOnlyFix)
 	if err != nil || shown.Exposure == nil || shown.Exposure.Fix != nil {
 		return err
 	}
@@ -116,9 +116,9 @@ func (b adviceBuilder) addFlaw(ctx context.Context, found *plan.Plan, shown *rep
 	return nil
 }
 
-// addOnlyFix is [addExposure] without trying other faults.
-func addOnlyFix(ctx context.Context, check *plan.Plan, r *report.Report) (repairs *repair.Search, err error) {
-	repairs = repair.New(check, r.Violation(), repair.Quick)
+// addOnlyFix is [adviceBuilder.addExposure] without trying other faults.
+func (b adviceBuilder) addOnlyFix(ctx context.Context, check *plan.Plan, r *report.Report) (repairs *repair.Search, err error) {
+	repairs = b.newRepairs(check, r.Violation())
 	r.Exposure, err = exposure.OnlyFix(ctx, check, repairs)
 	return repairs, err
 }

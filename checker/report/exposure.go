@@ -46,6 +46,8 @@ type Exposure struct {
 	TakeoverCommand string
 	// Lease comes before Fix, for an UNSAFE whose work outlasts its lease. Otherwise it is nil.
 	Lease *LongerLease
+	// LeaseConflict replaces Lease if every lease that is long enough misses the required takeover time.
+	LeaseConflict *LeaseConflict
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
 	FencingFails bool
 	// Fenced says that storage checks one already.
@@ -113,6 +115,23 @@ type LongerLease struct {
 	StopsRenewal  bool   // the product renews the lock unless Option is set
 	RenewedAt     string // FILE:LINE of a renewal that the check leaves out, and that --renew would add
 	Claim         Claim
+}
+
+// LeaseConflict holds two requirements that no lease meets together, unless it is renewed.
+type LeaseConflict struct{ Work, MaxFailover string }
+
+// Requirements holds what a request asks beside safety, as it was given. Any field may be empty.
+type Requirements struct{ Outage, OutageKind, MaxFailover string }
+
+// Flags returns the required outage and takeover time, such as "--outage 20s".
+func (r Requirements) Flags() (flags []string) {
+	if r.Outage != "" {
+		flags = append(flags, "--outage "+r.Outage)
+	}
+	if r.MaxFailover != "" {
+		flags = append(flags, "--max-failover "+r.MaxFailover)
+	}
+	return flags
 }
 
 // ReadingJob is what becomes of a job that reads a value and writes it back.
@@ -206,6 +225,14 @@ type Fix struct {
 	FailsAssertion bool
 	// Unverified says that Command is not known to be SAFE.
 	Unverified bool
+
+	// Keeps holds the request's requirements if Command has them, and passes with them.
+	Keeps Requirements
+	// Settings holds the other settings that this takes, or is nil. Flags and Params include them.
+	Settings *Offer
+	// Misses holds the request's requirements if no settings were found with which the repair meets them.
+	// Command then lacks them, so a result does not offer it.
+	Misses Requirements
 }
 
 // FaultEffect is what one kind of fault does.

@@ -1,6 +1,9 @@
 package report
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // HeadroomPercent is how much more than a required pause, delay, work time or outage
 // recommended settings tolerate, because a model is approximate.
@@ -83,6 +86,24 @@ type OptionChange struct {
 
 // Changed reports whether the recommended value differs.
 func (c OptionChange) Changed() bool { return c.Before != c.After }
+
+// OptionValues returns the recommended values by the options' names.
+func OptionValues(settings []OptionChange) map[string]string {
+	values := map[string]string{}
+	for _, option := range settings {
+		values[option.Name] = option.After
+	}
+	return values
+}
+
+// OptionFlags writes the recommended values as flags: "--lockDuration 45000".
+func OptionFlags(settings []OptionChange) string {
+	var flags []string
+	for _, option := range settings {
+		flags = append(flags, "--"+option.Name, option.After)
+	}
+	return strings.Join(flags, " ")
+}
 
 // FigureChange is one figure with the present settings and with the recommended ones.
 type FigureChange struct {

@@ -29,9 +29,9 @@ func Assumptions(ctx context.Context, p *plan.Plan) map[string]string {
 	return assumed
 }
 
-// withAssumptions returns a variation of the plan's request with its [Assumptions], and without
+// WithAssumptions returns a variation of the plan's request with its [Assumptions], and without
 // the flags that it would have to use.
-func withAssumptions(p *plan.Plan, req request.Request) request.Request {
+func WithAssumptions(p *plan.Plan, req request.Request) request.Request {
 	givesLease := req.Params[p.FlagOf("lease")] != ""
 	mayHaveGap := req.Timed || givesLease || request.HasSizedFault(&req) || caveat.MayHaveRequestGap(&p.Config, &req)
 	if !mayHaveGap { // planning costs more than a small check
@@ -63,12 +63,16 @@ func RequirementsCommand(p *plan.Plan) string {
 		req.Faults = "none"
 	}
 	req.Timed = req.Faults != "" // otherwise --pause, --delay or a requirement implies it
-	return p.CommandFor(withAssumptions(p, req))
+	return p.CommandFor(WithAssumptions(p, req))
 }
 
 // CommandToPass is [plan.Plan.CommandWith] for a check that advice has found SAFE.
 func CommandToPass(r *plan.Plan, params map[string]string, asFencing bool, properties ...string) string {
-	req := withAssumptions(r, r.RequestWith(params, properties))
+	return CommandOf(r, WithAssumptions(r, r.RequestWith(params, properties)), asFencing)
+}
+
+// CommandOf is [plan.Plan.CommandFor], but with asFencing it writes the request's guard as --fencing.
+func CommandOf(r *plan.Plan, req request.Request, asFencing bool) string {
 	if !asFencing {
 		return r.CommandFor(req)
 	}

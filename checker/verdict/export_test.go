@@ -11,12 +11,11 @@ import (
 
 // The decisions that tests need beside package plantest, which imports this one.
 var (
-	WithAssumptions = withAssumptions
-	TakeoverPlanOf  = takeoverPlanOf
-	Models          = models
-	DependsOn       = dependsOn
-	GapOf           = gapOf
-	GatedPart       = gatedPart
+	TakeoverPlanOf = takeoverPlanOf
+	Models         = models
+	DependsOn      = dependsOn
+	GapOf          = gapOf
+	GatedPart      = gatedPart
 )
 
 // GapsWithoutValues returns the gaps of [configDoubts.withoutValues].

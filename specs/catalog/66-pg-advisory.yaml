@@ -110,6 +110,14 @@ takeover:
       option: A lock in a transaction (--scope transaction)
       to: IDLE_IN_TRANSACTION
       price: each of the machine's waiting connections adds as much again
+  together:
+    options:
+      - {name: tcp_keepalives_idle, steps: 2}
+      - {name: tcp_keepalives_interval, steps: 1}
+      - {name: tcp_keepalives_count, count: 3}
+      - {name: tcp_user_timeout, steps: 4}
+      - {name: client_connection_check_interval, steps: 1}
+    price: a short partition costs the lock
 ---
 name: pg-advisory-same-session
 spec: pg-advisory.murphi

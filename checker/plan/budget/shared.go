@@ -28,6 +28,11 @@ func Shared(ctx context.Context, work int64) context.Context {
 	return context.WithValue(ctx, budgetKey{}, &pool{work})
 }
 
+// Unshared returns a context whose searches have only their own budgets, like those of a command.
+func Unshared(ctx context.Context) context.Context {
+	return context.WithValue(ctx, budgetKey{}, (*pool)(nil))
+}
+
 // budgetOf returns nil if there is no budget.
 func budgetOf(ctx context.Context) *pool {
 	b, _ := ctx.Value(budgetKey{}).(*pool)

@@ -150,16 +150,6 @@ func TestSecondAddedInvariantCanBeDrawn(t *testing.T) {
 	}
 }
 
-func TestVerifySaysThatItLeavesOutARequirement(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
-	for limit, missed := range map[string]bool{"5s": true, "5m": false} {
-		got := clitest.Run(t, strings.Fields("check redis --ttl 30s --job-time 20s --pause 15s --brief --max-failover "+limit)...).Out
-		if !strings.Contains(got, "\nVerify") || strings.Contains(oneLine(got), "Verify leaves out --max-failover.") != missed {
-			t.Errorf("%s:\n%s", limit, got)
-		}
-	}
-}
-
 func TestOneRaceIsOneFinding(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	requests := map[string]string{

@@ -64,7 +64,7 @@ func TestSettingsThatProductsHave(t *testing.T) {
 		{"check mongodb --release by-owner" + fenced, 0, "increments a counter in one transaction", ""},
 		{"check object-store --takeover expired" + fenced, 0, "", ""},
 		{"check hazelcast --failed-unlock retries" + fenced, 0, "", ""},
-		{"compare postgres k8s dynamodb --job-time 4m --pause 12s --max-failover 60s --workload rmw --no-cache", 1, "k8s-lease and dynamodb-lock meet", "untested"},
+		{"compare postgres k8s dynamodb --job-time 4m --pause 12s --max-failover 60s --workload rmw --no-cache", 1, "pg-advisory passes with --tcp_keepalives_idle 8", "untested"},
 		// A failover loses the version with the data.
 		{"check pg-advisory-same-session --workload rmw --faults failover", 1, "synchronous standby", "compare-version"},
 

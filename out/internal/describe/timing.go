@@ -231,7 +231,11 @@ func MarginText(r *report.Report) string {
 			if size := exactSize(r); size != "" {
 				arguments += ", but " + size + ","
 			}
-			text += " " + unlessFencing(r) + "`lockcheck threshold` with " + arguments + " finds a safe lease."
+			outcome := " finds a safe lease."
+			if r.Requirements != nil { // they may rule out every safe lease
+				outcome = " looks for a safe lease that meets your requirements."
+			}
+			text += " " + unlessFencing(r) + "`lockcheck threshold` with " + arguments + outcome
 		}
 	}
 	return text

@@ -10,18 +10,19 @@ import (
 
 type (
 	jsonExposure struct {
-		Property string            `json:"property"`
-		Faults   []jsonEffect      `json:"faults"`
-		Fix      *jsonFix          `json:"fix"`
-		Version  *jsonVersionCheck `json:"version_check,omitempty"`
-		Other    *jsonOtherRepair  `json:"other_fix,omitempty"`
-		Reading  *jsonReading      `json:"reading_job,omitempty"`
-		Recipes  []string          `json:"recipes,omitempty"`
-		Lease    *jsonLongerLease  `json:"longer_lease,omitempty"`
-		Size     string            `json:"checked_with,omitempty"`
-		SameJob  bool              `json:"same_job,omitempty"`
-		Client   *jsonExtraClient  `json:"extra_client,omitempty"`
-		Cross    *jsonReading      `json:"cross_resource,omitempty"`
+		Property string             `json:"property"`
+		Faults   []jsonEffect       `json:"faults"`
+		Fix      *jsonFix           `json:"fix"`
+		Version  *jsonVersionCheck  `json:"version_check,omitempty"`
+		Other    *jsonOtherRepair   `json:"other_fix,omitempty"`
+		Reading  *jsonReading       `json:"reading_job,omitempty"`
+		Recipes  []string           `json:"recipes,omitempty"`
+		Lease    *jsonLongerLease   `json:"longer_lease,omitempty"`
+		Conflict *jsonLeaseConflict `json:"lease_conflict,omitempty"`
+		Size     string             `json:"checked_with,omitempty"`
+		SameJob  bool               `json:"same_job,omitempty"`
+		Client   *jsonExtraClient   `json:"extra_client,omitempty"`
+		Cross    *jsonReading       `json:"cross_resource,omitempty"`
 	}
 	jsonExtraClient struct {
 		Flags    string         `json:"flags"`
@@ -35,12 +36,17 @@ type (
 		StopsRenewal bool   `json:"option_stops_renewal"`
 		RenewedAt    string `json:"renewed_at,omitempty"`
 	}
+	jsonLeaseConflict struct {
+		Work        string `json:"work"`
+		MaxFailover string `json:"max_failover"`
+	}
 	jsonFix struct {
 		Flags   string       `json:"flags"`
 		Title   string       `json:"title"`
 		Command string       `json:"command"`
 		Faults  []jsonEffect `json:"faults"`
 		Reading *jsonReading `json:"reading_job,omitempty"`
+		Misses  []string     `json:"misses,omitempty"`
 	}
 	jsonOtherRepair struct {
 		Kind    report.RepairKind `json:"kind"`
@@ -97,12 +103,15 @@ func exposureOf(r *report.Report) *jsonExposure {
 	if e.Lease != nil {
 		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal, e.Lease.RenewedAt}
 	}
+	if e.LeaseConflict != nil {
+		j.Conflict = &jsonLeaseConflict{e.LeaseConflict.Work, e.LeaseConflict.MaxFailover}
+	}
 	repair := func(fix *report.Fix) *jsonFix {
 		title := fix.Title
 		if fix.After != "" {
 			title = fix.After + ", and " + title
 		}
-		return &jsonFix{fix.Flags, title, fix.Command, effects(fix.Faults), readingOf(fix.Reading)}
+		return &jsonFix{fix.Flags, title, fix.Command, effects(fix.Faults), readingOf(fix.Reading), fix.Misses.Flags()}
 	}
 	if e.Fix != nil {
 		j.Fix = repair(e.Fix)

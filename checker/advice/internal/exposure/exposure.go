@@ -73,14 +73,16 @@ func AddFix(ctx context.Context, p *plan.Plan, e *report.Exposure) error {
 }
 
 // OfUnsafe finds the fix of a violation, and what that leaves. The check must have properties.
-func OfUnsafe(ctx context.Context, check *plan.Plan, repairs *repair.Search) (e *report.Exposure, err error) {
+func OfUnsafe(ctx context.Context, check *plan.Plan, repairs *repair.Search) (*report.Exposure, error) {
 	t := newTable(check, budget.Effects)
 	t.onlyHarms = check.Request.ShortAdvice
 
-	e = newExposure(check)
+	e := newExposure(check)
+	t.recordBug(addLongerLease(ctx, check, repairs.Requirements, e))
+	if e.LeaseConflict != nil {
+		repairs.PreferRenewal()
+	}
 	t.recordBug(repairs.Fix(ctx, e))
-	e.Lease, err = longerLease(ctx, check)
-	t.recordBug(err)
 	t.tryFix(ctx, e)
 	return e, t.err
 }
@@ -104,6 +106,8 @@ type Query struct {
 	Covered []string
 	// RepairOf is the check whose fix is wanted, or nil. It has the same model.
 	RepairOf **plan.Plan
+	// Requirements are those that a check must still be able to decide with that fix.
+	Requirements report.Requirements
 	// Repairs is the search for that fix, if the caller has one.
 	Repairs *repair.Search
 	// Tolerated are faults that are known not to break the lock alone, so they need no fix.
@@ -137,6 +141,7 @@ func Survey(ctx context.Context, check *plan.Plan, query Query) (*report.Exposur
 		if !query.Thorough {
 			fixTable = newTable(*query.RepairOf, budget.Effects)
 		}
+		fixTable.requirements = query.Requirements
 		fixTable.findFix(ctx, e, query.Tolerated)
 	}
 
@@ -164,8 +169,7 @@ func (t *table) findFix(ctx context.Context, e *report.Exposure, tolerated []str
 	t.recordBug(err)
 	if violation != nil {
 		t.check, e.Size = cause.Smallest(ctx, own, violation)
-		repairs := repair.New(t.check, violation, repair.Quick)
-		t.recordBug(repairs.Fix(ctx, e))
+		t.recordBug(t.repairsAside(t.check, violation, repair.Quick).Fix(ctx, e))
 		return
 	}
 
@@ -191,13 +195,20 @@ func (t *table) fixFirstOf(ctx context.Context, e *report.Exposure, kinds []stri
 		}
 
 		violation := &checker.PropertyResult{Name: effect.Property}
-		repairs := repair.New(effect.check, violation, reach)
-		t.recordBug(repairs.Fix(ctx, e))
+		t.recordBug(t.repairsAside(effect.check, violation, reach).Fix(ctx, e))
 		if e.Fix != nil {
 			e.Fix.Against = kind
 			return
 		}
 	}
+}
+
+// repairsAside returns the search for a fix that is not that of a verdict; see [repair.Reach.Aside].
+func (t *table) repairsAside(check *plan.Plan, violation *checker.PropertyResult, reach repair.Reach) *repair.Search {
+	reach.Aside = true
+	repairs := repair.New(check, violation, reach)
+	repairs.Requirements = t.requirements
+	return repairs
 }
 
 // tryFix records what each fault, and a job that reads, does to the lock with e.Fix, if there is

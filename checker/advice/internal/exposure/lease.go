@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker"
+	"lockcheck/checker/advice/internal/requirement"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/plan/caveat"
@@ -17,6 +19,34 @@ import (
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
+
+// addLongerLease sets e.Lease to a [longerLease] that meets the requirements, or else e.LeaseConflict.
+func addLongerLease(ctx context.Context, check *plan.Plan, required report.Requirements, e *report.Exposure) error {
+	lease, err := longerLease(ctx, check)
+	if lease == nil || required.Flags() == nil {
+		e.Lease = lease
+		return err
+	}
+
+	longer, err := check.With(leaseChange(check, lease.Value))
+	if err != nil {
+		return checker.Bug(err)
+	}
+	whole := &report.Fix{Keeps: required}
+	outcome, err := requirement.Fit(ctx, longer, whole)
+	switch outcome {
+	case requirement.Impossible:
+		e.LeaseConflict = &report.LeaseConflict{Work: lease.Work, MaxFailover: required.MaxFailover}
+	case requirement.Met:
+		if whole.Settings != nil { // a shorter lease meets them, perhaps with less headroom
+			lease.Value = whole.Settings.Settings[0].Duration.String()
+		}
+		lease.Claim.Command = requirement.Command(longer, whole)
+		e.Lease = lease
+	case requirement.Missed, requirement.Unknown:
+	}
+	return err
+}
 
 // longerLease returns a lease that covers the work with headroom, if the work outlasts the present
 // one and that alone breaks the lock. Otherwise it returns nil.
@@ -117,14 +147,18 @@ func leaseCovering(work murphi.DurationSetting, faults []subject.SingleFault) (l
 	return values[i], true
 }
 
-// tryLease runs a timed check with another lease. It keeps the faults of a request that
-// has --pause or --delay, and otherwise has none. The product may refuse that lease.
+// tryLease runs the check of a [leaseChange]. The product may refuse that lease.
 func tryLease(ctx context.Context, check *plan.Plan, lease string) plan.Answer {
+	return probe.Try(ctx, check, leaseChange(check, lease), plan.Effort{Budget: budget.LongerLease, First: true})
+}
+
+// leaseChange makes a timed check with another lease. It keeps the faults of a request that
+// has --pause or --delay, and otherwise has none.
+func leaseChange(check *plan.Plan, lease string) plan.Change {
 	var change plan.Change
 	if check.SingleFaults() == nil {
 		change = plan.Change{Timed: true, Safety: true, Faults: "none"}
 	}
 	change.Durations = map[string]string{check.FlagOf("lease"): lease}
-
-	return probe.Try(ctx, check, change, plan.Effort{Budget: budget.LongerLease, First: true})
+	return change
 }

@@ -42,6 +42,8 @@ var undecided = cell{FaultEffect: report.FaultEffect{Outcome: report.NotDecided}
 
 // A table finds the effects of faults on one lock, by job and by repair.
 type table struct {
+	requirements report.Requirements // see [Query.Requirements]
+
 	check  *plan.Plan
 	budget budget.ByScenario
 	kinds  []string // the rows: faults that the model has rules for, then those that cannot affect the lock

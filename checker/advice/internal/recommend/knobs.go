@@ -19,7 +19,7 @@ import (
 )
 
 // A choice holds a value for each knob that the lock has. A count of n is held as n seconds,
-// so that the search takes the same steps for it.
+// so that the search takes the same steps for it. If options are varied together, lease is their step.
 type choice struct {
 	lease    time.Duration
 	deadline time.Duration // after which a holder that cannot renew gives up
@@ -56,6 +56,8 @@ type knobs struct {
 	cautious time.Duration
 	// enabled holds the options that the requested kinds of outage need turned on.
 	enabled map[string]string
+	// together replaces the other knobs in a search for a takeover that no lease bounds, and is otherwise nil.
+	together []proportion
 
 	trials map[choice]trial
 }
@@ -125,9 +127,14 @@ func (k *knobs) valueOf(n *knob) time.Duration {
 		ns, _ := d.Value.Float64()
 		return time.Duration(ns)
 	case n.Count:
-		return parseDuration(k.product.Option(n.Name) + "s")
+		return parseDuration(k.loopModels().Option(n.Name) + "s")
 	}
-	return parseDuration(k.product.Option(n.Name))
+	return parseDuration(k.loopModels().Option(n.Name))
+}
+
+// loopModels returns the product that has the options which only the loops or the takeover use.
+func (k *knobs) loopModels() *availability.Product {
+	return cmp.Or(k.product, k.takeover)
 }
 
 // text writes a value as the product takes it.
@@ -148,6 +155,10 @@ func (n *knob) text(d time.Duration) string {
 // each yields the knobs that a choice sets, with their values. A new lease that exceeds the
 // server's cap sets the cap too.
 func (k *knobs) each(c choice, yield func(*knob, time.Duration)) {
+	if k.together != nil {
+		k.eachTogether(c.lease, yield)
+		return
+	}
 	yield(k.lease, c.lease)
 	exceedsCap := k.cap != nil && c.lease > k.valueOf(k.cap)
 	if exceedsCap && c != k.present {
@@ -221,7 +232,7 @@ func (k *knobs) varied() []string {
 // fixed names the options that the required outage and failover depend on, but that the search
 // leaves alone.
 func (k *knobs) fixed() (names []string) {
-	loops := cmp.Or(k.product, k.takeover)
+	loops := k.loopModels()
 	var used []string
 	if k.lock.Request.Outage != "" {
 		used = append(used, k.product.Uses(true)...)
@@ -289,7 +300,7 @@ func (k *knobs) newTrial(c choice) trial {
 	case k.product != nil:
 		t.product, err = k.product.With(settings, loopOptions)
 	case k.takeover != nil:
-		t.takeover, err = k.takeover.With(settings, nil)
+		t.takeover, err = k.takeover.With(settings, loopOptions)
 	}
 	if err != nil {
 		return trial{}

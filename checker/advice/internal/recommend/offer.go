@@ -16,12 +16,31 @@ import (
 	"lockcheck/checker/verdict/sweep"
 )
 
+const unsafeInPartition = "These settings are unsafe in a partition."
+
 // Offer finds the settings that [Add] would recommend for a timed check that fails. It computes no figures
 // to show, and leaves it to the caller to check the settings. figures are those of the lock's present
 // settings if the check has an outage or a failover time, and otherwise nil.
 func Offer(ctx context.Context, check *plan.Plan, figures *report.Availability) (*report.Offer, error) {
+	return findOffer(ctx, check, figures, presentTolerances)
+}
+
+// QuickOffer is [Offer] for settings that accompany a fix. Of the present margins it keeps only those in
+// figures, which must not be nil, because finding the others takes longer than the rest of a check.
+func QuickOffer(ctx context.Context, check *plan.Plan, figures *report.Availability) (*report.Offer, error) {
+	onlyFigures := func(context.Context, *plan.Plan, *limits.Survey, *report.Availability) (*report.Tolerances, error) {
+		return &report.Tolerances{Availability: figures}, nil
+	}
+	return findOffer(ctx, check, figures, onlyFigures)
+}
+
+// A marginSearch returns the margins that new settings should keep, as [presentTolerances] does.
+type marginSearch func(context.Context, *plan.Plan, *limits.Survey, *report.Availability) (*report.Tolerances, error)
+
+func findOffer(ctx context.Context, check *plan.Plan, figures *report.Availability, margins marginSearch) (*report.Offer, error) {
 	if offer := withoutLease(check, figures); offer != nil {
-		return offer, nil
+		together, err := offerTogether(ctx, check)
+		return cmp.Or(together, offer), err
 	}
 	if obstacle := uncoveredOption(check); obstacle != "" {
 		return &report.Offer{Obstacle: obstacle}, nil
@@ -35,7 +54,7 @@ func Offer(ctx context.Context, check *plan.Plan, figures *report.Availability) 
 	var surveyErr error
 	e.findPresent = func() *report.Tolerances {
 		var present *report.Tolerances
-		present, surveyErr = presentTolerances(ctx, check, survey, figures)
+		present, surveyErr = margins(ctx, check, survey, figures)
 		e.undecided = e.undecided || surveyErr != nil || present.Limit != nil
 		return present
 	}
@@ -61,7 +80,7 @@ func withoutLease(check *plan.Plan, figures *report.Availability) *report.Offer 
 		return &report.Offer{Obstacle: "the model has no lease to change"}
 	}
 
-	// The product's own settings may bound the takeover, but no search varies them.
+	// The product's own settings may still shorten the takeover.
 	var options []string
 	for _, s := range figures.Shortenings {
 		options = append(options, s.Option)
@@ -100,7 +119,7 @@ func searchOffer(e *evaluator) *report.Offer {
 		}
 		offer.LacksHeadroom = concession.Headroom
 		if concession.Partition {
-			offer.Advice = "These settings are unsafe in a partition."
+			offer.Advice = unsafeInPartition
 		}
 	}
 

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
@@ -31,8 +30,8 @@ func Add(ctx context.Context, check *plan.Plan, survey *limits.Survey, t *report
 	asked := isAsked(requirementsOf(check))
 
 	// Without a requirement, recommend settings only if the present ones are unsafe.
-	unsafeInPartition := availability.TuningOf(check.Entry.Name).Partition && slices.Contains(t.NeedLongerLease, "partition")
-	wantsLease := t.HasLease && (asked || t.Unsafe || unsafeInPartition)
+	failsInPartition := availability.TuningOf(check.Entry.Name).Partition && slices.Contains(t.NeedLongerLease, "partition")
+	wantsLease := t.HasLease && (asked || t.Unsafe || failsInPartition)
 	if !wantsLease && !check.Request.HasRequirements() {
 		if t.Missed {
 			t.Recommendation = withoutSettings(check, "the model has no lease to lengthen")
@@ -44,7 +43,7 @@ func Add(ctx context.Context, check *plan.Plan, survey *limits.Survey, t *report
 		leaseBoundsFailover := t.HasLease && t.Availability.Longest != ""
 		if !leaseBoundsFailover && !t.Availability.TakeoverUndecided {
 			t.Recommendation = withoutSearch(check, t.Availability)
-			return nil
+			return addTogether(ctx, check, survey, t)
 		}
 	}
 
@@ -114,7 +113,7 @@ func confirmTakeover(e *evaluator, r *report.Recommendation) error {
 		return nil
 	}
 
-	configured, err := e.lock.With(plan.Change{Options: optionValues(settings)})
+	configured, err := e.lock.With(plan.Change{Options: report.OptionValues(settings)})
 	if err != nil {
 		return err
 	}
@@ -161,7 +160,7 @@ func addAlternatives(e *evaluator, r *report.Recommendation) {
 }
 
 // withoutSearch answers --max-failover for a lock whose failover time no lease bounds. There is
-// nothing to tune, so the present settings either meet the requirement or none do.
+// no lease to tune, so it says only whether the present settings meet the requirement.
 func withoutSearch(check *plan.Plan, present *report.Availability) *report.Recommendation {
 	r := &report.Recommendation{MaxFailover: check.Request.MaxFailover}
 	r.Keep = present.Longest != "" && parseDuration(present.Longest) <= parseDuration(r.MaxFailover)
@@ -247,7 +246,7 @@ func fill(e *evaluator, r *report.Recommendation) error {
 	addSettings(e, chosen, r)
 	options := map[string]string{}
 	if !r.Keep {
-		options = optionValues(r.Settings)
+		options = report.OptionValues(r.Settings)
 	}
 	if err := addCommand(e, options, r); err != nil {
 		return err
@@ -259,8 +258,14 @@ func fill(e *evaluator, r *report.Recommendation) error {
 		return err
 	}
 
-	if r.Conflict {
-		return concede(e, r)
+	if !r.Conflict {
+		return nil
+	}
+	if err := concede(e, r); err != nil {
+		return err
+	}
+	if r.Concession == nil {
+		r.Remedy.Advice = renewalAdvice(e)
 	}
 	return nil
 }
@@ -285,26 +290,13 @@ func addSettings(e *evaluator, chosen choice, r *report.Recommendation) {
 	}
 
 	r.Settings = e.changes(chosen)
-	var flags []string
-	for _, option := range r.Settings {
-		flags = append(flags, "--"+option.Name, option.After)
-	}
-	r.Options = strings.Join(flags, " ")
+	r.Options = report.OptionFlags(r.Settings)
 
 	// The two surveys differ if safety in a partition needs parameters that the user lacks.
 	r.Partition = e.partition == e.safety
 	if !r.Partition && e.partition != nil {
 		r.Caution = e.tuning.PartitionCaution
 	}
-}
-
-// optionValues returns the recommended values by the options' names.
-func optionValues(settings []report.OptionChange) map[string]string {
-	values := map[string]string{}
-	for _, option := range settings {
-		values[option.Name] = option.After
-	}
-	return values
 }
 
 // addCommand adds to r the check that confirms the options, unless they miss the failover time.
@@ -357,7 +349,7 @@ func concede(e *evaluator, r *report.Recommendation) error {
 		return nil
 	}
 	concession.Settings = e.changes(chosen)
-	options := optionValues(concession.Settings)
+	options := report.OptionValues(concession.Settings)
 	confirming, err := e.lock.With(plan.Change{Options: options})
 	if err != nil {
 		return err

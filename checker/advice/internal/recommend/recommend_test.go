@@ -223,3 +223,36 @@ func TestAnOfferNamesOnlyAWayToRenewThatTheProductHas(t *testing.T) {
 		}
 	}
 }
+
+func TestRequirementsAreMetOrMissedAsInACheck(t *testing.T) {
+	target := lease("delay failover clock-jump loss partition", noDrift...)
+	for words, want := range map[string]string{
+		"":                                  "false false",
+		"work=1s":                           "true false",
+		"pause=5s":                          "false true",
+		"max-failover=10s":                  "true false",
+		"max-failover=10s faults=restart=1": "false true",
+	} {
+		found := plantest.Must(advice.Tolerances(t.Context(), plantest.Plan(target, "timed "+words)))
+		plantest.Equal(t, words, fmt.Sprint(found.Met, found.Missed), want)
+	}
+}
+
+func TestUnaskedSettingsAreOnlyThoseThatWork(t *testing.T) {
+	restarts := lease("pause partition delay failover clock-jump loss", noDrift...)
+	plantest.Equal(t, "no lease helps", summary(recommendation(t, restarts, "faults=restart=1")), "none")
+	plantest.Equal(t, "a lease helps", recommendation(t, restarts, "ttl=5s").Options, "--ttl 7s")
+
+	// Only a product promises safety in a partition.
+	plantest.Equal(t, "a model", summary(recommendation(t, lease(allButPauseAndPartition, noDrift...), "ttl=7s")), "none")
+}
+
+func TestLeaseIsFoundWithoutADeclaredTakeover(t *testing.T) {
+	target := lease("partition "+allButPauseAndPartition, slices.Concat(noDrift, []string{"--! takeover TTL", "--"})...)
+	plantest.Equal(t, "options", recommendation(t, target, "pause=5s").Options, "--ttl 13s")
+}
+
+func TestShorterLeaseIsATradeEvenIfNoFigureFalls(t *testing.T) {
+	r := recommendation(t, plantest.Product("row-lease"), "guard=reject-lower job-time=1s max-failover=24s")
+	plantest.Equal(t, "summary", summary(r), "--lockAtMostFor 20000 trade shorter")
+}

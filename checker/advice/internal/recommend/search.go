@@ -16,9 +16,8 @@ import (
 func choose(e *evaluator) (c choice, found, fast bool) {
 	c, found, fast = meetRequirements(e)
 	hasHeadroom := e.headroom.Cmp(big.NewRat(1, 1)) > 0
-	hasNewSettings := found && c != e.present && !e.undecided
-	meetsFailover := fast && e.failover > 0
-	if hasNewSettings && meetsFailover && hasHeadroom {
+	hasNewSettings := c != e.present && !e.undecided
+	if fast && hasNewSettings && hasHeadroom {
 		c = withRoomForTakeover(e, c)
 	}
 	return c, found, fast
@@ -33,7 +32,7 @@ func withRoomForTakeover(e *evaluator, c choice) choice {
 		e.undecided = false // c stands, even if these further searches are undecided
 	}()
 
-	e.failover = required * 100 / (100 + report.HeadroomPercent)
+	e.failover = withRoom(required)
 	if e.passes(c, e.failsOver) {
 		return c
 	}
@@ -48,6 +47,11 @@ func withRoomForTakeover(e *evaluator, c choice) choice {
 		return c
 	}
 	return shorter
+}
+
+// withRoom returns the longest takeover that meets a required time with headroom.
+func withRoom(required time.Duration) time.Duration {
+	return required * 100 / (100 + report.HeadroomPercent)
 }
 
 // meetRequirements returns settings that meet the requirements. It first lengthens the present durations
