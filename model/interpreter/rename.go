@@ -19,8 +19,11 @@ func (m *Machine) Renamed(cells []Cell, p Renaming) []Cell {
 func rename(from, to place, p Renaming) {
 	switch from.typ.Kind {
 	case syntax.Record:
-		for i := range from.typ.Fields {
-			rename(from.field(i), to.field(i), p)
+		at := 0
+		for _, f := range from.typ.Fields {
+			end := at + size(f.Type)
+			rename(place{f.Type, from.cells[at:end]}, place{f.Type, to.cells[at:end]}, p)
+			at = end
 		}
 	case syntax.Array:
 		image := p[from.typ.Index]
@@ -33,7 +36,10 @@ func rename(from, to place, p Renaming) {
 		}
 	default:
 		to.cells[0] = from.cells[0]
-		if image := p[from.typ]; image != nil && from.cells[0].defined {
+		if from.typ.Kind != syntax.Scalarset || !from.cells[0].defined {
+			return
+		}
+		if image := p[from.typ]; image != nil {
 			to.cells[0].n = image[from.cells[0].n]
 		}
 	}

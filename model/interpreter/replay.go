@@ -192,6 +192,7 @@ func (p *Printer) args(f Fired) []model.Arg {
 // State prints a state.
 func (p *Printer) State(cells []Cell) model.State {
 	s := model.State{Observed: p.observe(cells)}
+	s.Vars = slices.Grow(s.Vars, len(cells))
 	for i, c := range cells {
 		if !p.hidden[i] {
 			s.Vars = append(s.Vars, p.variable(i, c))

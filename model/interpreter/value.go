@@ -60,7 +60,7 @@ func (p place) field(i int) place {
 
 // element returns the i-th element of an array, counted from 0.
 func (p place) element(i int) place {
-	n := size(p.typ.Elem)
+	n := len(p.cells) / count(p.typ.Index)
 	return place{p.typ.Elem, p.cells[i*n:][:n]}
 }
 
