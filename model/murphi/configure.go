@@ -46,13 +46,16 @@ type ParamInfo struct {
 // Params describes the parameters that the model declares, in file order. It
 // works on a model as parsed; Default is then the value in the source.
 func Params(m *syntax.Model) []ParamInfo {
-	enums := enumsByMember(m)
-	var infos []ParamInfo
+	var params []*syntax.ConstDecl
 	for _, it := range m.Items {
-		d, ok := it.(*syntax.ConstDecl)
-		if !ok || d.Param == nil {
-			continue
+		if d, ok := it.(*syntax.ConstDecl); ok && d.Param != nil {
+			params = append(params, d)
 		}
+	}
+
+	enums := enumsOfDefaults(m)
+	infos := slices.Grow([]ParamInfo(nil), len(params))
+	for _, d := range params {
 		p := ParamInfo{Flag: d.Param.Flag, Const: d, Lo: d.Param.Lo, Hi: d.Param.Hi, Help: d.Param.Help}
 		id, isIdent := d.Value.(*syntax.Ident)
 		if isIdent && enums[id.Name] != nil {
@@ -68,10 +71,19 @@ func Params(m *syntax.Model) []ParamInfo {
 	return infos
 }
 
-// enumsByMember maps each enum member of the top level to all members of its
-// type.
-func enumsByMember(m *syntax.Model) map[string][]string {
-	all := map[string][]string{"false": {"false", "true"}, "true": {"false", "true"}}
+// enumsOfDefaults maps the default of each parameter to all members of its enum, if it is one
+// of the top level.
+func enumsOfDefaults(m *syntax.Model) map[string][]string {
+	enums := map[string][]string{}
+	for _, it := range m.Items {
+		if d, ok := it.(*syntax.ConstDecl); ok && d.Param != nil {
+			if id, isIdent := d.Value.(*syntax.Ident); isIdent {
+				enums[id.Name] = nil
+			}
+		}
+	}
+	enums["false"], enums["true"] = []string{"false", "true"}, []string{"false", "true"}
+
 	for _, it := range m.Items {
 		d, ok := it.(*syntax.TypeDecl)
 		if !ok {
@@ -81,12 +93,13 @@ func enumsByMember(m *syntax.Model) map[string][]string {
 		if !ok {
 			continue
 		}
-		names := memberNames(e.Members)
-		for _, name := range names {
-			all[name] = names
+		for _, member := range e.Members {
+			if _, isDefault := enums[member.Name]; isDefault {
+				enums[member.Name] = memberNames(e.Members)
+			}
 		}
 	}
-	return all
+	return enums
 }
 
 func memberNames(members []*syntax.EnumMember) []string {
@@ -243,7 +256,7 @@ func (c *configurer) setParams(params map[string]string) {
 			c.fail(hint, "%s", problem)
 		}
 	}
-	enums := enumsByMember(c.model)
+	enums := enumsOfDefaults(c.model)
 	for _, p := range infos {
 		value, ok := params[p.Flag]
 		if !ok {

@@ -3,13 +3,14 @@ package syntax
 import (
 	"regexp"
 	"strings"
+	"sync"
 )
 
 // A say annotation may end in details, which a colon or "with" introduces:
 // "{c} sends a write with token {t}". The sentence is complete without them.
 var (
 	detailsStart = regexp.MustCompile(`(:| with) `)
-	valueLabel   = regexp.MustCompile(` with \pL+ $`)
+	valueLabel   = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(` with \pL+ $`) }) // too slow for every start
 )
 
 // Generic returns the sentence for any instance of the rule. name returns the words that
@@ -46,5 +47,5 @@ func (t *Template) FinalLabel() string {
 	if t.Pieces[last].Expr == nil {
 		return ""
 	}
-	return valueLabel.FindString(t.Pieces[last-1].Text)
+	return valueLabel().FindString(t.Pieces[last-1].Text)
 }
