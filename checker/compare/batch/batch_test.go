@@ -173,8 +173,8 @@ func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
 		n, memory, maxEach int64
 		check              string
 	}{
-		{500, 4 << 20, 6000, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
-		{10, 1 << 30, 650_000, "protocol: ttl, faults: pause=1, timing: bounded, durations: {max-pause: %ds}"}, // full ones
+		{500, 4 << 20, 5000, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
+		{10, 1 << 30, 500_000, "protocol: ttl, faults: pause=1, timing: bounded, durations: {max-pause: %ds}"}, // full ones
 	} {
 		s := load(t, sweep(int(c.n), c.check+", expect: unsafe")...)
 		got := run(t, s, Options{Workers: 1, Memory: c.memory})
@@ -182,7 +182,9 @@ func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
 		// The cache of models has a bound of its own, so count only what goes with the results.
 		withResults := heap()
 		tally := got.Tally()
-		if each := (withResults - heap()) / c.n; each <= 0 || each > c.maxEach || tally.Expected != int(c.n) {
+		each := (withResults - heap()) / c.n
+		t.Logf("%d bytes for each check", each)
+		if each <= 0 || each > c.maxEach || tally.Expected != int(c.n) {
 			t.Errorf("%d bytes for each check; %+v", each, tally)
 		}
 		runtime.KeepAlive(s)

@@ -31,7 +31,7 @@ func Add(config *subject.Config, r *report.Report) {
 		OfferTimers(config, r, q.Trace)
 	}
 	if r.Timers != nil {
-		c := check{config}
+		c := checkOf(config)
 		r.Pace = c.pacer()
 		c.noteTie(r)
 	}

@@ -21,6 +21,10 @@ import (
 // A check is the configuration whose runs are paced.
 type check struct{ *subject.Config }
 
+// checkOf copies a configuration for a report to keep. The original is a field of a plan, so a pointer to it
+// would keep the plan's program and zone graph alive.
+func checkOf(config *subject.Config) check { return check{new(*config)} }
+
 func (c check) newJudge() *engine.Judge {
 	return engine.NewRunJudge(c.Properties, c.TraceOptions())
 }
@@ -29,7 +33,7 @@ func (c check) newJudge() *engine.Judge {
 // reports whose traces have no steps, and those must not keep their models alive.
 func OfferTimers(config *subject.Config, r *report.Report, t *checker.Trace) {
 	if takesTime(t) {
-		r.Timers = check{config}.timers
+		r.Timers = checkOf(config).timers
 	}
 }
 
