@@ -22,10 +22,14 @@ type requestDefault struct {
 
 // defaults are in the order in which they are searched. A violation behind one of them is the verdict,
 // whereas a long job gives a gap. A search that runs out leaves a [checker.Shortfall].
-var defaults = []requestDefault{
+var defaults = slices.Concat(modelDefaults, []requestDefault{
+	{triesStuckLock, searchStuckLock}, // unless --property
+})
+
+// modelDefaults are those that are parameters of the model.
+var modelDefaults = []requestDefault{
 	{TriesThirdClient, searchThirdClient}, // unless --clients
 	{hidesFencedReads, searchFencedReads}, // unless --workload
-	{triesStuckLock, searchStuckLock},     // unless --property
 }
 
 // jobTime comes after those, unless the request has --job-time.
@@ -39,6 +43,11 @@ func searchDefaults(ctx context.Context, d draft, q Question) (draft, error) {
 	if !q.WithoutJobTime {
 		unsaid = append(slices.Clip(unsaid), jobTime)
 	}
+	return searchBehind(ctx, d, unsaid)
+}
+
+// searchBehind returns a draft with what the searches behind some defaults find.
+func searchBehind(ctx context.Context, d draft, unsaid []requestDefault) (draft, error) {
 	for _, next := range unsaid {
 		if !next.applies(d.plan) {
 			continue
@@ -85,7 +94,8 @@ func promiseOf(p *plan.Plan, res *checker.Result) (open promise, isMade bool) {
 	includesUndecided := (p.Request.MustKeepData || !p.Library) && !request.IsCell(&p.Request)
 	open.recovers = open.all || mayKeepData && p.Request.MustRecover
 	for _, q := range res.Properties {
-		isKept := q.Decision == checker.Holds || q.Decision == checker.Undecided && includesUndecided
+		holdsWithDefaults := q.Decision == checker.Holds || q.Unproved // asking for a proof must not drop a search
+		isKept := holdsWithDefaults || q.Decision == checker.Undecided && includesUndecided
 		isGated := slices.Contains(p.Request.MustHold, q.Name) && q.Decision != checker.Violated
 		isReliedOn := mayKeepData && about.GuardsData(q) || open.recovers && !open.all && about.MeansStuck(q)
 		if (isReliedOn && isKept || isGated) && slices.Contains(p.Properties, q.Name) {

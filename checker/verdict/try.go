@@ -3,6 +3,7 @@ package verdict
 import (
 	"context"
 
+	"lockcheck/checker"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
@@ -36,6 +37,13 @@ func Try(ctx context.Context, p *plan.Plan, limits request.Limits, extent Extent
 		return Trial{}, err
 	}
 	return Trial{plan.Answer{Result: r.Result, Plan: p}, func(context.Context) *report.Report { return r }}, nil
+}
+
+// TryDefaults holds the answer of an advice's search to the searches that [Check] adds for a third client and
+// for fenced reads. If one of them finds a violation, the result has that, and says so in Varied.
+func TryDefaults(ctx context.Context, p *plan.Plan, res *checker.Result) (*checker.Result, error) {
+	d, err := searchBehind(ctx, draft{plan: p, res: res}, modelDefaults)
+	return d.res, err
 }
 
 // Describe returns the report with which advice shows the trial's runs beside a verdict.
