@@ -23,6 +23,7 @@ import (
 func Result(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Report {
 	if res.Varied != nil {
 		r := reportOf(ctx, p.Searcher(res), res)
+		noteOwnPropertyOfReadingJob(p, r)
 		noteVariation(r)
 		if res.Varied.TimedRules { // no flag gives an untimed check those rules
 			r.Command = p.Command()
