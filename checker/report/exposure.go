@@ -136,8 +136,10 @@ func (r Requirements) Flags() (flags []string) {
 
 // ReadingJob is what becomes of a job that reads a value and writes it back.
 type ReadingJob struct {
-	Outcome Outcome // [Breaks] if it can lose an update; else [Harmless], [NotModelled] or [NotDecided]
-	Flags   string  // that it needs to be safe: "--reads fenced"; empty if none are needed or known
+	// Outcome is [Breaks] if it can lose an update; else [Harmless], [NotModelled] or [NotDecided]. With the fix
+	// in an explanation of a user's model, every harm counts, and Claim has its property.
+	Outcome Outcome
+	Flags   string // that it needs to be safe: "--reads fenced"; empty if none are needed or known
 
 	Fault    string // the kind that breaks it, if the check's own faults do not
 	ShownBy  string // the flags to add to the check

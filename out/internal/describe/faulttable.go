@@ -85,11 +85,11 @@ func readingRow(r *report.Report) []string {
 		return row
 	}
 
-	withFix := report.NotDecided
-	if e.Fix.Reading != nil {
-		withFix = e.Fix.Reading.Outcome
+	withFix := report.FaultEffect{Outcome: report.NotDecided}
+	if job := e.Fix.Reading; job != nil {
+		withFix = report.FaultEffect{Outcome: job.Outcome, Property: job.Claim.Property}
 	}
-	return append(row, effectCell(report.FaultEffect{Outcome: withFix}))
+	return append(row, effectCell(withFix))
 }
 
 // violates reports whether a fault that spares the most severe property is known to violate the

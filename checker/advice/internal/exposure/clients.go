@@ -40,14 +40,3 @@ func WithExtraClient(ctx context.Context, check *plan.Plan) (*report.FaultEffect
 	}
 	return effect, nil
 }
-
-// withThirdClient returns the cell of a fault that spares two clients, or the harm if it breaks the lock with three.
-func (t *table) withThirdClient(ctx context.Context, spared cell, sizeFlag string) cell {
-	harm, err := WithExtraClient(ctx, spared.check)
-	t.recordBug(err)
-	if harm == nil || harm.Outcome != report.Breaks {
-		return spared
-	}
-	harm.Flags = t.flagsOf(spared.check, sizeFlag) + " " + harm.Flags
-	return cell{FaultEffect: *harm, check: spared.check}
-}

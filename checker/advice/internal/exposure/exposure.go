@@ -16,7 +16,6 @@ import (
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
-	"lockcheck/checker/verdict"
 	"lockcheck/specs"
 )
 
@@ -113,7 +112,7 @@ type Query struct {
 	// Tolerated are faults that are known not to break the lock alone, so they need no fix.
 	Tolerated []string
 	// Thorough gives each search a larger budget, and tries the fix under each of Kinds. It also tries a
-	// third client if the check does.
+	// third client and fenced reads wherever a check would.
 	Thorough bool
 }
 
@@ -126,7 +125,7 @@ func Survey(ctx context.Context, check *plan.Plan, query Query) (*report.Exposur
 	t := newTable(check, budget.Effects)
 	if query.Thorough {
 		t.budget = budget.ThoroughEffects
-		t.triesThirdClient = verdict.TriesThirdClient(check)
+		t.triesDefaults = true
 	}
 	if query.Kinds != nil {
 		t.kinds = query.Kinds
@@ -245,6 +244,7 @@ func (t *table) tryFix(ctx context.Context, e *report.Exposure) {
 		breaksReading = []string{e.Reading.Fault}
 	}
 	fix.Reading = t.readingWith(ctx, fix.Params, breaksReading)
+	t.addOtherHarms(ctx, fix.Reading, fix.Params)
 }
 
 // introduced returns the harms among a repair's effects that the same fault does not do without the

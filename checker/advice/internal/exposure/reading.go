@@ -56,15 +56,20 @@ func (t *table) fenceReads(ctx context.Context, job *report.ReadingJob, extraFau
 
 // readingWith is [table.reading] with the reads fenced too, if the repaired lock fences its writes.
 func (t *table) readingWith(ctx context.Context, repair params, extraFaults []string) *report.ReadingJob {
-	var fencedReads params
-	if t.check.Fenced(subject.Merged(t.check.Settings.Params, repair)) {
-		fencedReads = t.check.FencedReads()
-	}
+	fencedReads := t.fencedReadsWith(repair)
 	job := t.reading(ctx, subject.Merged(repair, fencedReads), extraFaults)
 	if job != nil && job.Outcome == report.Harmless {
 		job.Flags = phrase.Flags(fencedReads)
 	}
 	return job
+}
+
+// fencedReadsWith returns the change to fenced reads if a repaired lock fences its writes, and otherwise nil.
+func (t *table) fencedReadsWith(repair params) params {
+	if !t.check.Fenced(subject.Merged(t.check.Settings.Params, repair)) {
+		return nil
+	}
+	return t.check.FencedReads()
 }
 
 // reading decides whether a job that reads before it writes can lose an update with a repair,

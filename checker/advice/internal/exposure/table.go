@@ -49,8 +49,8 @@ type table struct {
 	kinds  []string // the rows: faults that the model has rules for, then those that cannot affect the lock
 	// onlyHarms says that the output lists what breaks the lock, and promises nothing of the rest.
 	onlyHarms bool
-	// triesThirdClient says that a fault spares the lock as it is only if it also does with three clients.
-	triesThirdClient bool
+	// triesDefaults says that a fault spares a lock only if it also does behind the defaults of its check.
+	triesDefaults bool
 
 	mu  sync.Mutex
 	err error // a bug in lockcheck; whatever else goes wrong leaves a cell undecided
@@ -206,8 +206,8 @@ func (t *table) measure(ctx context.Context, s scenario, size budget.Size) cell 
 	if effect.Outcome == report.Breaks || effect.Outcome == report.Minor {
 		effect.Flags = t.flagsOf(effect.check, sizeFlag)
 	}
-	if t.triesThirdClient && s.repair == nil && effect.Spares() {
-		return t.withThirdClient(ctx, effect, sizeFlag)
+	if t.triesDefaults && effect.Spares() {
+		return t.behindDefaults(ctx, effect, t.flagsOf(effect.check, sizeFlag))
 	}
 	return effect
 }
