@@ -104,11 +104,11 @@ func (v variant) search(ctx context.Context, p *plan.Plan) (finding, error) {
 // that asking for more clients cannot hide their violation.
 func (v variant) searchOrShrink(ctx context.Context, p *plan.Plan) (finding, error) {
 	found, err := v.search(ctx, p)
-	flag := p.FlagOf("clients")
-	if err != nil || found.shortfall == nil || v.Params[flag] != "" {
+	if err != nil || found.shortfall == nil {
 		return found, err
 	}
 
+	flag := p.FlagOf("clients")
 	asked, _ := strconv.Atoi(p.Settings.Params[flag]) // 0 without that parameter
 	for clients := 2; clients < asked && clients <= plan.LivenessClients; clients++ {
 		few := v

@@ -54,7 +54,7 @@ func ExplainMissingJump(ctx context.Context, check *plan.Plan, res *checker.Resu
 	}
 
 	stillWaits := func(r *syntax.Rule) bool { // as for a lease that is no duration of the model
-		return subject.IsFault(r, subject.ClockJump) && r.Ann.Delay != nil && larger.Settings.Delay(r).Earliest.Sign() > 0
+		return subject.IsFault(r, subject.ClockJump) && larger.Settings.Delay(r).Earliest.Sign() > 0
 	}
 	return false, found.Outcome() == plan.Clear && !slices.ContainsFunc(larger.Model.Rules, stillWaits)
 }

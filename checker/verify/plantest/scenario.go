@@ -106,7 +106,7 @@ func (s *Scenario) Searches() string { return strings.Join(s.searches, ", ") }
 // setRequest applies a word to a request, and reports whether it is one for that.
 func setRequest(req *request.Request, name, value string) bool {
 	switch name {
-	case "timed", "max-states", "property", "leak", "clients", "workload", "work":
+	case "timed", "max-states", "property", "leak", "clients", "guard", "workload", "work":
 		setFlag(req, name, value)
 	case "given-durations":
 		req.Params["ttl"] = "5s"
