@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
@@ -49,3 +50,23 @@ func (v *view) doubtDefaultsOf(program specs.Program, readings []*Reading) {
 	}
 	v.addDoubt(d)
 }
+
+// reportAssumedDefaults says whose defaults are tried for a lock of which the files have only the switch.
+func (v *view) reportAssumedDefaults() {
+	setsNoDuration := func(r *Reading) bool {
+		return r.kind != withBorrowed && !slices.ContainsFunc(r.settings, func(c candidate) bool { return c.option.Flag != "" })
+	}
+	hasSwitch := slices.ContainsFunc(v.Options, isRequired)
+	if !hasSwitch || v.isGiven(v.main) || !slices.ContainsFunc(v.Readings, setsNoDuration) {
+		return
+	}
+
+	assumption := "has not changed the library's defaults"
+	if tried := filter(v.Doubts, Doubt.isOfProgram); len(tried) > 0 {
+		programs := appendNew(nil, mapped(tried, func(d Doubt) string { return d.program })...)
+		assumption = "has either the library's defaults or those of " + phrase.Or(programs)
+	}
+	v.addCaveat(report.CaveatAssumed, "The files turn a lock on, and set no duration for it. The result assumes that your program "+assumption+".")
+}
+
+func (d Doubt) isOfProgram() bool { return d.program != "" }

@@ -93,7 +93,7 @@ func (s *Settings) Judge(try func(Values) Outcome) Judgement {
 
 	for _, d := range s.Doubts {
 		// A failure with the library's defaults is not certain if a program's own pass.
-		if d.program != "" && j.outcome(d.readings[0].Values) == Passes && j.outcome(result.Values) == Fails {
+		if d.isOfProgram() && j.outcome(d.readings[0].Values) == Passes && j.outcome(result.Values) == Fails {
 			d.Why += ", with which the check passes, but it fails with the library's"
 			origin := "the figures are for the defaults of " + d.program
 			return Judgement{Values: d.readings[0].Values, Sources: s.Sources, Origin: origin, Open: []Doubt{d}, AnyFails: true}

@@ -2,6 +2,7 @@ package options
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -217,6 +218,22 @@ func TestDefaultOfAProgram(t *testing.T) {
 		got := strings.Join(mapped(settings.Judge(fails).Open, func(d Doubt) string { return d.Why }), "\n")
 		if !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("%s: got %q, want %q", containers, got, want)
+		}
+	}
+}
+
+func TestAssumptionNamesTheProgramsThatAreTried(t *testing.T) {
+	for image, want := range map[string]string{
+		"operator":                "has not changed the library's defaults.",
+		"cert-manager-controller": "has either the library's defaults or those of cert-manager-controller.",
+	} {
+		s := one("k8s-lease", "a.yml", deployment("a", "{name: a, image: "+image+", args: [--leader-elect]}"), "")
+		settings, err := s.read([]string{s.args})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(settings.Caveats); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %q", image, got, want)
 		}
 	}
 }
