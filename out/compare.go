@@ -28,6 +28,9 @@ func ComparisonText(w io.Writer, c *report.Comparison, opt TextOptions) error {
 	return text.Comparison(w, c, opt)
 }
 
+// ComparisonVerdict writes only the verdict of each check, and how many are as expected.
+func ComparisonVerdict(w io.Writer, c *report.Comparison) error { return text.ComparisonVerdict(w, c) }
+
 // GateText says whether a new suite passes and, if not, why and what would.
 // origins say how its config files were read, and doubts has the line of each doubt about them.
 func GateText(w io.Writer, c *report.Comparison, origins, doubts []string, opt TextOptions) error {
@@ -64,6 +67,9 @@ func ErrorAnnotation(w io.Writer, at report.Place, message string) error {
 func MatrixText(w io.Writer, m *report.Matrix, opt TextOptions) error {
 	return text.Matrix(w, m, opt)
 }
+
+// MatrixVerdict writes only the outcome of a matrix and its headline.
+func MatrixVerdict(w io.Writer, m *report.Matrix) error { return text.MatrixVerdict(w, m) }
 
 // MatrixMarkdown writes a matrix as a Markdown table.
 func MatrixMarkdown(w io.Writer, m *report.Matrix) error { return markdown.Matrix(w, m) }

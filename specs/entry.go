@@ -154,6 +154,8 @@ type Exemption struct {
 	// has the rest, as sentences.
 	Assumes string `yaml:"assumes"`
 	More    string `yaml:"more"`
+	// NamesVersion says that Assumes is about a server's version, which a table's headline leaves to a note.
+	NamesVersion bool `yaml:"names-version"`
 	// Unless holds parameters with which the reason is false. It is needed only if
 	// no rule for the fault fires with them; otherwise the search shows it.
 	Unless map[string]string `yaml:"unless"`

@@ -14,8 +14,9 @@ type Caveat struct {
 	Text string     `json:"text"` // one or more sentences
 	// Brief is the same as a clause without flags' values, if Text does not read as one.
 	Brief string `json:"-"`
-	// BriefBesideWorkLimit, if set, replaces Brief in a result that says how long the work may take.
-	BriefBesideWorkLimit string `json:"-"`
+	// Gist and Defaults are as in [Condition].
+	Gist     string    `json:"-"`
+	Defaults *Defaults `json:"-"`
 	// Condition is what an assumption requires, as a clause that can follow "if".
 	Condition string `json:"-"`
 	// More holds the sentences that follow a Condition.
@@ -26,7 +27,7 @@ type Caveat struct {
 	Problem string `json:"-"`
 	// Unfinished says that the search for caveats ended early, so that some may be missing.
 	Unfinished bool `json:"-"`
-	// About identifies the caveats that can keep a gate from passing, or that a table states elsewhere.
+	// About identifies the caveats that can keep a gate from passing, or that a result states elsewhere.
 	About Topic `json:"-"`
 	// ID is unique among a result's caveats, if this one can also be a gap. Otherwise it is empty.
 	ID string `json:"-"`
@@ -56,6 +57,7 @@ const (
 	AboutAdjustment                         // the product uses another value than the given one, and so does the check
 	AboutUnusedFlag                         // a flag that the check cannot use, whether or not it is timed
 	AboutUncheckedSafety                    // the request has only an outage or a failover time
+	AboutStoreInTakeover                    // what the store must do while a client takes over
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

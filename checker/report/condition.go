@@ -20,14 +20,41 @@ type Condition struct {
 	Advice string `json:"advice,omitempty"`
 	// Sentences state it where no label says that it is a condition.
 	Sentences string `json:"-"`
+	// Gist is the clause that a brief result has in place of Text. It is empty if Text is as short.
+	Gist string `json:"-"`
+	// About is set if the same condition has several wordings, or a result may state it elsewhere.
+	About Topic `json:"-"`
+	// Defaults is set if Text lists those. It is a pointer so that conditions are comparable.
+	Defaults *Defaults `json:"-"`
 	// IsClause says that Text can follow "if".
 	IsClause bool `json:"-"`
 	// ExemptsFault says that it is why some fault cannot affect the lock.
 	ExemptsFault bool `json:"-"`
 	// BoundsWork says that it stands for the job's time, so that a timed check of slow work lacks it.
 	BoundsWork bool `json:"-"`
-	// ListsDefaults says that Text is a list of default durations, with a comma between its items.
-	ListsDefaults bool `json:"-"`
+	// NamesVersion says that it is about the version of a server.
+	NamesVersion bool `json:"-"`
+	// IsWarning says that it comes from a caveat that [Caveat.IsWarning].
+	IsWarning bool `json:"-"`
+}
+
+// A ConditionID is equal for conditions that say the same, so that a result states only one of them.
+type ConditionID struct {
+	topic  Topic
+	clause string
+}
+
+// ID identifies a condition by its topic if that has several wordings, and otherwise by the clause that declares it.
+func (c Condition) ID() ConditionID {
+	if c.About == AboutStoreInTakeover {
+		return ConditionID{topic: c.About}
+	}
+	return ConditionID{clause: c.Text}
+}
+
+// IsAmong reports whether a list has the condition, in any wording.
+func (c Condition) IsAmong(list []Condition) bool {
+	return slices.ContainsFunc(list, func(other Condition) bool { return other.ID() == c.ID() })
 }
 
 // Assumed returns a condition that is no caveat. clause completes "SAFE assumes that".
@@ -52,8 +79,8 @@ func (k CaveatKind) IsCondition() bool {
 func (c Caveat) AsCondition() Condition {
 	text := strings.TrimSuffix(cmp.Or(c.Condition, c.Brief, c.Text), ".")
 	return Condition{
-		Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text,
-		IsClause: c.Condition != "", BoundsWork: c.About == AboutWorkInLease, ListsDefaults: c.About == AboutDefaultDurations,
+		Kind: c.Kind, Text: text, Advice: c.More, Sentences: c.Text, Gist: c.Gist, About: c.About, Defaults: c.Defaults,
+		IsClause: c.Condition != "", BoundsWork: c.About == AboutWorkInLease, IsWarning: c.IsWarning(),
 	}
 }
 
@@ -101,7 +128,7 @@ func (r *Report) claimsSafety() bool {
 // ConditionsWith is [Report.Conditions] with other caveats, whatever the verdict.
 func (r *Report) ConditionsWith(caveats CaveatList) (all []Condition) {
 	add := func(condition Condition) {
-		if !slices.ContainsFunc(all, func(known Condition) bool { return known.Text == condition.Text }) {
+		if !condition.IsAmong(all) {
 			all = append(all, condition)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 // Matrix holds the verdicts of several protocols under several sets of faults.
 type Matrix struct {
 	Tool       string
+	Command    string   // the arguments of "lockcheck compare" that make the table; it may be empty
 	Properties []string // as requested; empty means each protocol's defaults
 	Rows       []MatrixRow
 	Notes      []string // full sentences: what was left out, assumed or undecided
@@ -40,7 +41,7 @@ type Matrix struct {
 type TableSetting struct {
 	Text   string // follows "Checked with"
 	Partly bool   // it applies only to some protocols, as Text says
-	// InChoice says that the rows of a [Choice] show it.
+	// InChoice says that the rows or the notes of a [Choice] show it.
 	InChoice bool
 }
 
@@ -84,6 +85,8 @@ type MatrixRow struct {
 	Lease, JobTime string
 	// IgnoresJobTime says that the job may take any time, although the user gave one.
 	IgnoresJobTime bool
+	// Adjustments are those of [Config] that the table's Notes state.
+	Adjustments []string
 
 	// Worst is the most severe property that is checked. If empty, all count alike.
 	// Every property that stands for lost data counts as it does.
@@ -117,6 +120,8 @@ type MatrixCell struct {
 
 	// Flags is set in a cell for another job than its table's.
 	Flags *CellFlags
+	// AlsoStuck says that the lock can also get stuck for good, beside the violation of Property.
+	AlsoStuck bool
 
 	Qualifier Qualifier        // of a "safe"
 	Worst     checker.Decision // for [MatrixRow.Worst]

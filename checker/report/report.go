@@ -35,7 +35,8 @@ type Report struct {
 	// Ambiguity warns that a flag may not mean what the user thinks, or is empty. It is no caveat, because
 	// it must not fail the gate of a user who meant the flag as it was read.
 	Ambiguity string
-	// Background lists those of the Notes that bear neither on the request nor on the run that is shown.
+	// Background lists those of the Notes that only describe a search, or that bear neither on the request
+	// nor on the run that is shown.
 	Background []string
 
 	// Roles lists, for the roles of reads and writes, the numbers of the rules that have them. Phase is
@@ -86,6 +87,8 @@ type Report struct {
 	Omissions []string
 	// OnlyIf is a clause without which the faults of an UNSAFE cannot cause it, or is empty.
 	OnlyIf string
+	// OnlyIfGist is the clause that a brief table has in its place, or is empty.
+	OnlyIfGist string
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two
 	// clients ever compete for the lock". It is empty for a meaningful verdict.
 	Vacuous string

@@ -8,7 +8,7 @@ notes: ["The Go client sends a keep-alive up to 500 ms late. The product etcd-go
 durations: {ttl: 60s}
 sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 not-applicable:
-  clock-jump: {reason: "the server's expiry uses a monotonic clock in etcd 3.5 and later; a jump of the client's clock is not modelled, and can cost jetcd its lease", assumes: the server runs etcd 3.5 or later, more: "A jump of the client's clock is not modelled, and can cost jetcd its lease.", source: etcd-io/etcd server/lease/lease.go}
+  clock-jump: {reason: "the server's expiry uses a monotonic clock in etcd 3.5 and later; a jump of the client's clock is not modelled, and can cost jetcd its lease", names-version: true, assumes: the server runs etcd 3.5 or later, more: "A jump of the client's clock is not modelled, and can cost jetcd its lease.", source: etcd-io/etcd server/lease/lease.go}
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 contrasts:

@@ -135,9 +135,14 @@ func intern[T any](pool *sync.Map, list []T) []T {
 // internCaveats is [intern] for caveats, which have fields that JSON omits.
 func (b *Batch) internCaveats(list report.CaveatList) (copied report.CaveatList) {
 	for _, c := range list {
+		c.Defaults = nil // its address would make every list unique, and the texts say the same
 		copied = append(copied, unique.Make(c).Value())
 	}
-	shared, _ := b.lists.LoadOrStore(sha256.Sum256(fmt.Appendf(nil, "%#v", copied)), copied)
+	key := sha256.Sum256(fmt.Appendf(nil, "%#v", copied))
+	for i, c := range list {
+		copied[i].Defaults = c.Defaults
+	}
+	shared, _ := b.lists.LoadOrStore(key, copied)
 	return shared.(report.CaveatList)
 }
 
@@ -177,7 +182,7 @@ func (b *Batch) retain(r *report.Report, j *job, record *verdict.Record) (*repor
 	abridged.Omissions = r.Omissions
 	abridged.Job = r.Job
 	abridged.ExampleLease = r.ExampleLease
-	abridged.OnlyIf = r.OnlyIf
+	abridged.OnlyIf, abridged.OnlyIfGist = r.OnlyIf, r.OnlyIfGist
 	return abridged, func() *report.Report {
 		// Both calls succeeded before, and a target reads its files only once.
 		p, err := b.plan(j)

@@ -4,12 +4,10 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
@@ -129,12 +127,7 @@ func (t *Table) hasOneSizedFault(r *row, c *cell) bool {
 // otherFaultsCommand returns the arguments that compare the same locks under every fault, of any size.
 func (t *Table) otherFaultsCommand() string {
 	req := request.Request{Params: maps.Clone(t.req.Params), ConfigFiles: t.req.ConfigFiles, Fencing: t.req.Fencing, Properties: t.req.Properties}
-	last := len(t.req.Protocols) - 1
-	var arguments []string
-	for _, name := range t.req.Protocols[:last] {
-		arguments = append(arguments, phrase.Shell(name))
-	}
-	return strings.Join(append(arguments, req.Command(t.req.Protocols[last])), " ")
+	return Request{Protocols: t.req.Protocols, Request: req}.command()
 }
 
 // checkOfCell returns the request with which "lockcheck check" would decide a cell.

@@ -51,6 +51,33 @@ type Request struct {
 	request.Request
 }
 
+// command returns the arguments of "lockcheck compare" that make the table, or "" if it has a Go model.
+func (r Request) command() string {
+	if len(r.GoModels) > 0 || len(r.Protocols) == 0 {
+		return ""
+	}
+	last := len(r.Protocols) - 1
+	var arguments []string
+	for _, name := range r.Protocols[:last] {
+		arguments = append(arguments, phrase.Shell(name))
+	}
+
+	// A check has the default faults unless it is told otherwise, but a table has a row for each fault.
+	settings := r.Request
+	settings.Faults = ""
+	arguments = append(arguments, settings.Command(r.Protocols[last]))
+	if r.Faults != "" {
+		arguments = append(arguments, "--faults", phrase.Shell(r.Faults))
+	}
+	if r.Full {
+		arguments = append(arguments, "--full")
+	}
+	if r.Expect != "" {
+		arguments = append(arguments, "--expect", r.Expect)
+	}
+	return strings.Join(arguments, " ")
+}
+
 // smallCluster is the number of nodes unless Request.Full is set. With 5, a few
 // cells take longer than all others together.
 const smallCluster = 3
@@ -67,6 +94,7 @@ type Table struct {
 	durations []string // the flags of the request that only a timed check uses
 	reduced   []string // protocols that have a small cluster
 
+	origins       []Note // those of Notes that say where a value comes from
 	shortfallNote string // that of Notes which is about the searches that ran out
 }
 
@@ -80,7 +108,8 @@ type column struct {
 	refusal  error             // about a number that is out of its range
 	resolved request.Request   // has the caveats and sources of the product's options, and their other values
 
-	addsFencing bool // params has its guard from --fencing
+	addsFencing bool     // params has its guard from --fencing
+	loopFlags   []string // those of the request that only an outage or a failover uses
 }
 
 // A row is the cells of a column with one guard. Only the whole library's table has several guards.
@@ -119,7 +148,7 @@ func New(req Request) (*Table, error) {
 	if len(req.Protocols) == 0 { // the library has broken locks on purpose
 		req.Expect = cmp.Or(req.Expect, report.AnyResult)
 	}
-	t := &Table{req: req, Matrix: report.Matrix{Tool: plan.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
+	t := &Table{req: req, Matrix: report.Matrix{Tool: plan.Tool, Command: req.command(), Properties: req.Properties, Selected: len(req.Protocols) > 0}}
 	columns, err := open(req)
 	if err != nil {
 		return nil, err
@@ -313,7 +342,12 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 		return t.declaredTimed(target) || p.UsesUntimed(sets) || flag == "config" && p.UsesUntimed("work")
 	})
 	if len(target.params) > 0 || t.req.Timed || target.Entry == nil {
-		for _, note := range slices.Concat(p.Request.Origins, p.Settings.DurationNotes(p.Model)) {
+		origins, err := t.originsOfPlan(target, params, p)
+		if err != nil {
+			return nil, err
+		}
+		r.Adjustments = p.Settings.DurationNotes(p.Model)
+		for _, note := range slices.Concat(origins, r.Adjustments) {
 			t.Notes = append(t.Notes, r.Name()+": "+note)
 		}
 	}
@@ -386,7 +420,7 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 // addChecks adds the cells of a row to the suite.
 func (t *Table) addChecks(r *row) error {
 	for _, c := range r.cells {
-		t.settle(&c.request)
+		t.settle(r.column.Name, &c.request)
 		t.Suite.Checks = append(t.Suite.Checks, c.request)
 	}
 	return nil
@@ -394,10 +428,10 @@ func (t *Table) addChecks(r *row) error {
 
 // settle applies [verdict.Settle] to a check. Its plan would do that too, but the table has to say
 // if the check is then about another lock.
-func (t *Table) settle(check *suite.Check) {
+func (t *Table) settle(lock string, check *suite.Check) {
 	check.Request = verdict.Settle(check.Request)
 	for _, origin := range check.Request.Origins {
-		t.Notes = append(t.Notes, check.Name+": "+origin+".")
+		t.noteOrigin(lock, check.Name, origin)
 	}
 	check.Request.Origins = nil
 }

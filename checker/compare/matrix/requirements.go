@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
@@ -22,7 +21,7 @@ import (
 // Requirements returns a suite that checks each protocol against the request's Outage and
 // MaxFailover, and notes on the settings. Those two are not fault kinds, so programs get one
 // check for each protocol. People get its [RequirementsTable].
-func Requirements(req Request) (*suite.Suite, []string, error) {
+func Requirements(req Request) (*suite.Suite, []Note, error) {
 	if len(req.Protocols) == 0 {
 		return nil, nil, errors.New("--outage and --max-failover need the products to compare, such as k8s etcd-go")
 	}
@@ -52,7 +51,7 @@ func Requirements(req Request) (*suite.Suite, []string, error) {
 	if !slices.ContainsFunc(t.Suite.Checks, answersSome) {
 		return nil, nil, refusals[0]
 	}
-	return &t.Suite, t.Notes, nil
+	return &t.Suite, t.identifiedNotes(), nil
 }
 
 // requirementCheck returns the validated check of one protocol for [Requirements]. If the lock cannot have a
@@ -63,7 +62,7 @@ func (t *Table) requirementCheck(target *column) (check suite.Check, refusal, er
 	}
 	check = t.check(target, target.params)
 	check.Name = target.Name
-	t.settle(&check)
+	t.settle(target.Name, &check)
 
 	plan, err := verdict.Plan(target.Target, check.Request)
 	for err != nil {
@@ -106,7 +105,7 @@ func (t *Table) dropRequirement(check *suite.Check, why *availability.Unanswerab
 
 // RequirementsTable returns the table for people, with its Choice. b must have run s, the suite that
 // [Requirements] made of req with those notes. Its checks have all faults together, so the table adds one for each.
-func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, notes []string, req Request, offersSettings bool) (*report.Matrix, error) {
+func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, notes []Note, req Request, offersSettings bool) (*report.Matrix, error) {
 	checks := b.Comparison.Checks
 	t, err := New(faultsOf(req))
 	if err != nil {
@@ -132,7 +131,8 @@ func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, note
 
 	t.Choice.Suite = b.Comparison
 	t.Choice.SuiteIsGate = req.hasExpectation() || b.Comparison.Baseline != ""
-	t.addSuiteNotes(notes)
+	t.Command = req.command()
+	t.addSuiteOrigins(notes)
 	t.Choice.Outage, t.Choice.MaxFailover = req.Outage, req.MaxFailover
 	for i := range t.Choice.Locks {
 		t.Choice.Locks[i].Check = checks[i].Unabridged()
@@ -144,17 +144,6 @@ func RequirementsTable(ctx context.Context, b *batch.Batch, s *suite.Suite, note
 		err = t.addOffers(ctx, cells, func(i int) request.Request { return s.Checks[i].Request })
 	}
 	return &t.Matrix, err
-}
-
-// addSuiteNotes adds those that the choice lacks, such as which lock of a config file misses a requirement.
-func (t *Table) addSuiteNotes(notes []string) {
-	for _, note := range notes {
-		lock, text, _ := strings.Cut(note, ": ")
-		isSame := func(known string) bool { return strings.HasPrefix(known, lock) && strings.HasSuffix(known, text) }
-		if !slices.ContainsFunc(t.Choice.Notes, isSame) {
-			t.Choice.Notes = append(t.Choice.Notes, note)
-		}
-	}
 }
 
 // asksAboutSafety reports whether a request has more than its requirements.

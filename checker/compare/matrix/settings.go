@@ -103,6 +103,10 @@ func (c *column) setParam(flag, value string) (isDuration bool, err error) {
 			return false, invalidValue{err}
 		}
 
+		if len(resolved.LoopOptions) > 0 {
+			c.loopFlags = append(c.loopFlags, flag)
+		}
+
 		// The model cannot validate an option such as --leaseTime. resolveOptions or the plan translates it.
 		needsTranslation := resolved.Params[flag] != value || !c.hasDuration(flag)
 		if needsTranslation {
@@ -228,7 +232,7 @@ func (t *Table) resolveOptions() error {
 		target.params = resolved.Params
 		maps.Copy(target.params, resolved.LoopOptions) // a cell's request takes only the params
 		for _, origin := range resolved.Origins {
-			t.Notes = append(t.Notes, target.Name+": "+origin+".")
+			t.noteOrigin(target.Name, target.Name, origin)
 		}
 	}
 
@@ -325,14 +329,16 @@ func (t *Table) apply(s setting, set func(*column) error) error {
 		skippedBy = append(skippedBy, name)
 	}
 
+	// The note on how such an option was read names its lock.
+	hasOwnNote := slices.ContainsFunc(t.columns, func(c *column) bool { return slices.Contains(c.loopFlags, s.flag) })
 	switch len(skippedBy) {
 	case len(t.columns):
 		return fmt.Errorf("%s applies to none of the protocols: %w", s, firstReason)
 	case 0:
-		t.noteSetting(s.String(), report.TableSetting{Text: s.String(), InChoice: s.flag == request.JobTimeFlag || s.flag == "ttl"})
+		t.noteSetting(s.String(), report.TableSetting{Text: s.String(), InChoice: hasOwnNote || s.flag == request.JobTimeFlag || s.flag == "ttl"})
 	default:
 		t.noteSetting(s.String()+", which does not apply to "+strings.Join(skippedBy, ", "),
-			report.TableSetting{Text: s.String() + " except for " + phrase.And(skippedBy), Partly: true})
+			report.TableSetting{Text: s.String() + " except for " + phrase.And(skippedBy), Partly: true, InChoice: hasOwnNote})
 	}
 	return nil
 }

@@ -207,25 +207,23 @@ func (c check) defaultDurations() report.CaveatList {
 		return nil
 	}
 
-	var flags, clauses, apartFromWork []string
+	var flags []string
+	var defaults report.Defaults
 	explanation := ""
 	for _, d := range assumed {
 		flags = append(flags, "--"+d.Flag+" "+d.Text)
-		clauses = append(clauses, c.assumedValue(d))
+		defaults = append(defaults, c.defaultOf(d))
 		isInstantWork := d.Flag == "work" && d.Value.Sign() == 0
 		if isInstantWork && c.jobTakesTime() { // "--work 0s" alone would seem to deny --job-time
-			explanation = " With --work 0s, " + instantOtherSteps + "."
-		}
-		if !isInstantWork || c.jobTakesTime() {
-			apartFromWork = append(apartFromWork, c.assumedValue(d))
+			explanation = " With --work 0s, the client's other steps take no time."
 		}
 	}
 	return report.CaveatList{{
-		Kind:                 report.CaveatAssumed,
-		Text:                 "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + "." + explanation,
-		Brief:                strings.Join(clauses, ", "),
-		BriefBesideWorkLimit: strings.Join(apartFromWork, ", "),
-		About:                report.AboutDefaultDurations,
+		Kind:     report.CaveatAssumed,
+		Text:     "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + "." + explanation,
+		Brief:    defaults.String(),
+		Defaults: &defaults,
+		About:    report.AboutDefaultDurations,
 	}}
 }
 
@@ -244,32 +242,38 @@ func (c check) assumedDurations() (assumed []murphi.DurationSetting) {
 	return assumed
 }
 
-// instantOtherSteps is what --work 0s means if another duration bounds the job.
-const instantOtherSteps = "the client's other steps take no time"
-
 func (c check) jobTakesTime() bool {
 	job := c.JobTime()
 	return job != nil && job.Sign() > 0
 }
 
-// assumedValue says in a few words what the value of a duration means.
-func (c check) assumedValue(d murphi.DurationSetting) string {
-	zero := map[string]string{
-		"work": "instant work", "shutdown": "the work stops at once", "buffer": "no buffering",
-		c.FlagOf("drift"): "equal clock rates", c.FlagOf("travel"): "no latency",
-	}
-	if c.jobTakesTime() {
-		zero["work"] = instantOtherSteps
-	}
+// defaultOf says in a few words what the default of a duration means.
+func (c check) defaultOf(d murphi.DurationSetting) report.Default {
+	described := report.Default{Flag: d.Flag, Value: d.Text, IsZero: d.Value.Sign() == 0, IsLease: d.Flag == c.FlagOf("lease")}
 	switch {
-	case d.Value.Sign() == 0 && zero[d.Flag] != "":
-		return zero[d.Flag] + " (--" + d.Flag + ")"
+	case described.IsZero:
+		described.Text = c.absentWithZero(d.Flag)
+	case described.IsLease:
+		described.Text = "a lease of " + d.Text
 	case d.Flag == c.FlagOf("travel"):
-		return "a latency of up to " + d.Text + " (--" + d.Flag + ")"
-	case d.Flag == c.FlagOf("lease"):
-		return "a lease of " + d.Text + " (--" + d.Flag + ")"
+		described.Text = "a latency of up to " + d.Text
+	case d.Flag == "max-session-timeout":
+		described.Text = "the server allows a session of " + d.Text
 	}
-	return "--" + d.Flag + " " + d.Text
+	return described
+}
+
+// absentWithZero names what a check lacks if a duration is zero, or returns "".
+func (c check) absentWithZero(flag string) string {
+	jobMayTakeAnyTime := c.Library && c.JobTime() == nil
+	if flag == "work" && (c.jobTakesTime() || jobMayTakeAnyTime) {
+		return "slow step outside the job"
+	}
+	return map[string]string{
+		"work": "work time", "shutdown": "time to stop the work", "buffer": "buffering", "poll": "late keep-alive",
+		"min-session-timeout": "minimum session", "lock-at-least-for": "minimum hold",
+		c.FlagOf("drift"): "clock drift", c.FlagOf("travel"): "latency",
+	}[flag]
 }
 
 // isExample reports whether the default of a duration is only the library's example: the user

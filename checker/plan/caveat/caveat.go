@@ -203,7 +203,9 @@ func (c check) ignoredLoopOptions() (all report.CaveatList) {
 		if fromFile && options[i].Lenient {
 			continue
 		}
-		all = append(all, subject.NoEffect("--"+name, "without the --outage or --max-failover that it concerns"))
+		unused := subject.NoEffect("--"+name, "without the --outage or --max-failover that it concerns")
+		unused.About = report.AboutUnusedFlag
+		all = append(all, unused)
 	}
 	return all
 }

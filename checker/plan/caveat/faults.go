@@ -39,8 +39,8 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 		if exemption.Assumes != "" { // which says the same
 			r.Background = append(r.Background, note)
 			condition := report.Assumed(exemption.Assumes, exemption.More)
-			condition.ExemptsFault = true
-			if !slices.Contains(r.OtherConditions, condition) { // several faults may share it
+			condition.ExemptsFault, condition.NamesVersion = true, exemption.NamesVersion
+			if !condition.IsAmong(r.OtherConditions) { // several faults may share it
 				r.OtherConditions = append(r.OtherConditions, condition)
 			}
 		}

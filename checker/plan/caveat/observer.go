@@ -39,6 +39,21 @@ func (c check) procedure(name string) *syntax.Func {
 	return nil
 }
 
+// calls reports whether a rule or a function of the model has a call of a procedure.
+func (c check) calls(procedure string) (found bool) {
+	visit := func(s syntax.Stmt) {
+		call, isCall := s.(*syntax.CallStmt)
+		found = found || isCall && call.Name == procedure
+	}
+	for _, rule := range c.Model.Rules {
+		syntax.InspectStmts(rule.Body, visit, func(syntax.Expr) {})
+	}
+	for _, f := range c.Model.Funcs {
+		syntax.InspectStmts(f.Body, visit, func(syntax.Expr) {})
+	}
+	return found
+}
+
 // coversOfAcceptedWrites names what the observer expects of some accepted write. Those covers are
 // statements, because a flag for a top-level cover would add half as many states again.
 func (c check) coversOfAcceptedWrites() (names []string) {
@@ -69,6 +84,8 @@ func (c check) unjudged(res *checker.Result) (all report.CaveatList) {
 
 		var problem, fix string
 		switch {
+		case words.LosesData(property.Title) && misses(res, writeReported) && c.calls(noteAccept):
+			problem, fix = "storage accepts no write", "Correct what keeps every write from reaching the call of `note_accept`."
 		case words.LosesData(property.Title) && misses(res, writeReported):
 			problem, fix = "no run reaches `note_accept`", "Call it wherever storage accepts a write."
 		case property.Title == "no-lost-update" && reads && misses(res, writeFollowsRead):

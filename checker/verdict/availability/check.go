@@ -207,7 +207,7 @@ func Check(ctx context.Context, c *plan.Plan, safety *report.Report, confirmed C
 		result := q.result(&c.Request, loop.Result.Verdict, figures)
 		decided = append(decided, result)
 		if assumes != "" {
-			conditions = append(conditions, precondition(fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes)))
+			conditions = append(conditions, precondition(fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes), assumes))
 		}
 		conditions = append(conditions, limitations(result)...)
 	}
@@ -271,8 +271,9 @@ func ignoredByLoops(c *plan.Plan) (all report.CaveatList) {
 	return all
 }
 
-func precondition(text string) report.Caveat {
-	return report.Caveat{Kind: report.CaveatPrecondition, Text: text}
+// precondition returns a caveat with its sentence, and the clause that a brief result has for it.
+func precondition(text, gist string) report.Caveat {
+	return report.Caveat{Kind: report.CaveatPrecondition, Text: text, Gist: gist}
 }
 
 // hasOwnLimit reports whether the user gave --max-states or --max-depth, which replace our own
@@ -373,10 +374,12 @@ func limitations(q report.Requirement) (all report.CaveatList) {
 		return all
 	}
 	if text := q.Availability.ProlongedText(); text != "" {
-		all = append(all, precondition(text))
+		noElection := precondition(text, storeStaysUp+", with no election")
+		noElection.About = report.AboutStoreInTakeover
+		all = append(all, noElection)
 	}
 	if q.Availability.OwnRetry {
-		all = append(all, precondition("The result for --max-failover leaves out the interval at which your application retries."))
+		all = append(all, precondition("The result for --max-failover leaves out the interval at which your application retries.", "a waiter retries at once"))
 	}
 	return all
 }

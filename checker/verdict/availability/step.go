@@ -98,11 +98,17 @@ func stepAssumptions(a *report.Availability) []string {
 	return nil
 }
 
+const storeStaysUp = "the store stays up during a takeover"
+
 // takeoverConditions returns what a deployment must ensure for the takeover times to hold.
 func takeoverConditions(a *report.Availability) []report.Condition {
-	all := []report.Condition{report.Assumed("another client is already waiting when the holder dies", "")}
+	waiting := report.Assumed("another client is already waiting when the holder dies", "")
+	waiting.Gist = "another client is already waiting"
+	all := []report.Condition{waiting}
 	if a.RenewedBy == "" { // otherwise a caveat says what an outage does
-		all = append(all, report.Assumed("the store stays up during a takeover", ""))
+		staysUp := report.Assumed(storeStaysUp, "")
+		staysUp.About = report.AboutStoreInTakeover
+		all = append(all, staysUp)
 	}
 	switch {
 	case a.AssumesNoStepBack:

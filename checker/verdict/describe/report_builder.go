@@ -60,24 +60,25 @@ func (b reportBuilder) build(ctx context.Context) {
 	}
 	b.noteRemark()
 	b.notePrevention()
-	r.OnlyIf = b.onlyIf()
+	need := b.onlyIf()
+	r.OnlyIf, r.OnlyIfGist = need.Text, need.Brief
 }
 
-// onlyIf returns what the catalogue says that the check's faults need in order to lose data, or "".
-func (b reportBuilder) onlyIf() string {
+// onlyIf returns what the catalogue says that the check's faults need in order to lose data. It may be zero.
+func (b reportBuilder) onlyIf() specs.Contrast {
 	r := b.report
 	violation := r.Violation()
 	losesData := violation != nil && words.LosesData(violation.Name)
 	if !b.Library || !losesData || len(r.Config.Faults) == 0 || slices.ContainsFunc(r.Config.Changed.Params, b.changesDesign) {
-		return ""
+		return specs.Contrast{}
 	}
 	for _, declared := range b.Entry.Contrasts {
 		isOther := func(f report.Fault) bool { return !slices.Contains(declared.Faults, f.Kind) }
 		if !slices.ContainsFunc(r.Config.Faults, isOther) {
-			return declared.Text
+			return declared
 		}
 	}
-	return ""
+	return specs.Contrast{}
 }
 
 // changesDesign reports whether a parameter may make the lock fail for another reason.
@@ -219,7 +220,9 @@ func (b reportBuilder) noteStuckLock() {
 		return
 	}
 	r.Skipped = slices.DeleteFunc(slices.Clone(r.Skipped), func(s report.Skipped) bool { return s.Name == words.Recoverable })
-	b.note("no stuck lock was found, in a search without the timers")
+	const note = "no stuck lock was found, in a search without the timers"
+	b.note(note)
+	r.Background = append(r.Background, note)
 }
 
 func foundWithNote(faults string) string {

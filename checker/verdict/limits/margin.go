@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"math/big"
-	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
@@ -192,12 +191,6 @@ func AddWorkLimit(ctx context.Context, p *plan.Plan, r *report.Report) error {
 	}
 	// Most locks renew while they work, and have no limit. Trying that has a budget of its own.
 	r.Work = new(o.findLimit("work", work.Flag, limitSearch{largestFirst: true, freshBudget: budget.QuickLimit}))
-	if hasFigure := !r.Work.Undecided || r.Work.LastSafe != ""; hasFigure {
-		r.CaveatList = slices.Clone(r.CaveatList)
-		for i, caveat := range r.CaveatList {
-			r.CaveatList[i].Brief = cmp.Or(caveat.BriefBesideWorkLimit, caveat.Brief)
-		}
-	}
 	_, err = o.Outcome()
 	return err
 }

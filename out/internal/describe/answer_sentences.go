@@ -199,12 +199,31 @@ const IfReadsAreFenced = "if any read is fenced too"
 func assumedScope(r *report.Report) (text string) {
 	if r.ExampleLease != "" {
 		text += ", with an example lease of " + r.ExampleLease
+		if flag := leaseFlag(r); flag != "" {
+			text += " (--" + flag + ")"
+		}
 	}
 	text += ifLeaderStops(r)
 	if r.NeedsFencedReads && uncheckedData(r) == "" {
 		text += ", " + IfReadsAreFenced
 	}
 	return text
+}
+
+// headlineHasAssumptions reports whether the headline of a report has its [assumedScope].
+func headlineHasAssumptions(r *report.Report) bool {
+	isPlainSafe := r.Result.Verdict == checker.Safe && r.Vacuous == "" && r.Qualifier.Mark != report.NotApplicable
+	return isPlainSafe && !onlyAvailability(r)
+}
+
+// leaseFlag returns the flag of a report's lease, or "".
+func leaseFlag(r *report.Report) string {
+	for _, d := range r.Config.Durations {
+		if d.Role == report.LeaseRole {
+			return d.Flag
+		}
+	}
+	return ""
 }
 
 // immuneScope is [safeScope] for faults that do not apply to the lock. An outage or a dead holder
@@ -497,11 +516,16 @@ func mainGuarantees(r *report.Report) (clauses []string) {
 func ModelName(m report.Model) string { return strings.Join(nonEmpty(m.Name, m.Title), ": ") }
 
 // searchedText says in one line on which model, and at which size, a SAFE was checked.
-func searchedText(r *report.Report) string {
+func searchedText(f form, r *report.Report) string {
 	model := checkedModel(r)
-	text := cmp.Or(model.Title, model.Name) + ": every order of events"
-	if sizes := checkedSizes(r); len(sizes) > 0 {
-		text += " for " + phrase.And(sizes)
+	text := cmp.Or(model.Title, model.Name)
+	switch sizes := checkedSizes(r); {
+	case len(sizes) == 0:
+		text += ": every order of events"
+	case f == brief:
+		text += ", for " + phrase.And(sizes)
+	default:
+		text += ": every order of events for " + phrase.And(sizes)
 	}
 
 	readsUntested := r.Exposure != nil && r.Exposure.Reading.Untested()

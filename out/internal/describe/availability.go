@@ -98,11 +98,18 @@ func requirementFigures(r *report.Report) (sentences []string) {
 	return nonEmpty(sentences...)
 }
 
-// outageSentences says which outages of the store the holder survives, and what helps against those
-// that cost the lock however short they are.
-func outageSentences(a *report.Availability) (sentences []string) {
+// outageSentences says which outages of the store the holder survives. The long form adds what helps against
+// those that cost the lock however short they are.
+func outageSentences(f form, a *report.Availability) (sentences []string) {
 	if a.Gap != "" { // there are no figures, and the text says why
 		return []string{a.OutageText()}
+	}
+
+	adviceOn := func(kind report.OutageKind) string {
+		if f == brief {
+			return ""
+		}
+		return a.Remedies[kind].Advice
 	}
 
 	// Kinds of outage share a clause if they have the same limit and advice.
@@ -110,7 +117,7 @@ func outageSentences(a *report.Availability) (sentences []string) {
 	groups := groupBy(report.OutageKinds(), func(kind report.OutageKind) outcome {
 		limit := a.Outage(kind)
 		if neverSafe(limit) {
-			return outcome{firstUnsafe: "0s", advice: a.Remedies[kind].Advice}
+			return outcome{firstUnsafe: "0s", advice: adviceOn(kind)}
 		}
 		return outcome{firstUnsafe: limit.FirstUnsafe}
 	})
@@ -123,8 +130,7 @@ func outageSentences(a *report.Availability) (sentences []string) {
 		case limit.Undecided:
 			warnings = append(warnings, "It is undecided how long an outage may last"+condition+".")
 		case neverSafe(limit):
-			advice := a.Remedies[kinds[0]].Advice
-			warnings = append(warnings, joined("Any outage can cost the lock"+condition+".", advice))
+			warnings = append(warnings, joined("Any outage can cost the lock"+condition+".", adviceOn(kinds[0])))
 		default:
 			survived = append(survived, "under "+limit.FirstUnsafe+condition)
 		}
@@ -146,8 +152,8 @@ func outageKinds(kinds []report.OutageKind) string {
 }
 
 // takeoverSentences says how long the lock is blocked after each way in which its holder can stop, and
-// what shortens or prolongs that wait.
-func takeoverSentences(t *report.Tolerances) (sentences []string) {
+// what prolongs that wait. The long form adds what shortens it.
+func takeoverSentences(f form, t *report.Tolerances) (sentences []string) {
 	a := cmp.Or(t.Availability, &report.Availability{})
 	for _, wait := range a.Waits {
 		sentences = append(sentences, "After "+stopNames(wait.After)+", "+waitText(wait, a.OwnRetry)+wait.SetbackText()+".")
@@ -160,7 +166,11 @@ func takeoverSentences(t *report.Tolerances) (sentences []string) {
 		sentences = append(sentences, prose.Sentence(earliestTakeover(t.Takeover)))
 	}
 
-	sentences = append(sentences, joined(fasterTakeover(a), a.ProlongedText()))
+	faster := ""
+	if f == long {
+		faster = fasterTakeover(a)
+	}
+	sentences = append(sentences, joined(faster, a.ProlongedText()))
 	return nonEmpty(sentences...)
 }
 

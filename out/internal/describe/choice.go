@@ -22,6 +22,12 @@ type ChoiceGrid struct {
 	Rows    []ChoiceRow
 }
 
+func (g *ChoiceGrid) hasCell(text string) bool {
+	return slices.ContainsFunc(g.Rows, func(row ChoiceRow) bool {
+		return slices.ContainsFunc(row.Cells, func(c ChoiceCell) bool { return c.Text == text })
+	})
+}
+
 // A ChoiceRow is a label with a cell for each lock.
 type ChoiceRow struct {
 	Label string
@@ -39,7 +45,7 @@ type ChoiceCell struct {
 const outageFlag, failoverFlag = "outage", "max-failover"
 
 // choiceTable is [TableOf] for a matrix with a choice.
-func choiceTable(whole *report.Matrix) *Table {
+func choiceTable(f form, whole *report.Matrix) *Table {
 	choice := whole.Choice
 	m := *whole
 	m.Notes = choice.Notes
@@ -48,10 +54,10 @@ func choiceTable(whole *report.Matrix) *Table {
 		m.Rows = append(m.Rows, lock.MatrixRow)
 	}
 
-	t := &Table{Headline: choiceHeadline(&m), Grid: gridOf(&m), matrix: &m}
+	t := &Table{Headline: choiceHeadline(&m), Grid: gridOf(&m), form: f, matrix: &m}
 	t.Choice = choiceGrid(&m)
 	t.Legend = choiceLegend(t)
-	t.Facts = choiceFacts(&m)
+	t.Facts = choiceFacts(f, &m)
 	return t
 }
 
@@ -89,10 +95,15 @@ func choiceGrid(m *report.Matrix) *ChoiceGrid {
 	if choice.MaxFailover != "" {
 		add("takeover within "+choice.MaxFailover, func(lock *report.Candidate) ChoiceCell { return requirementCell(lock, failoverFlag) })
 	}
-	if slices.ContainsFunc(choice.Locks, func(lock report.Candidate) bool { return lock.Offer != nil }) {
+	if hasSettingsRow(choice) {
 		add("passes with", func(lock *report.Candidate) ChoiceCell { return settingsCell(m, lock) })
 	}
 	return grid
+}
+
+// hasSettingsRow reports whether other settings were sought for some lock.
+func hasSettingsRow(choice *report.Choice) bool {
+	return slices.ContainsFunc(choice.Locks, func(lock report.Candidate) bool { return lock.Offer != nil })
 }
 
 // hasOurLease reports whether a lock has a lease that the user did not choose.
@@ -260,7 +271,7 @@ func choiceLegend(t *Table) []Term {
 	for _, term := range t.legend() {
 		switch {
 		case term.Word == "SAFE" && (has("SAFE <") || has("SAFE to")):
-			term.Meaning = "in the model, no order of events does harm, up to that size of the fault"
+			term.Meaning = "in the model, no order of events does harm, up to that size"
 		case term.Word == "UNSAFE" && has("UNSAFE at"):
 			term.Meaning += ", from that size"
 		case strings.HasPrefix(term.Word, "job < "): // one entry serves all such cells
@@ -268,13 +279,44 @@ func choiceLegend(t *Table) []Term {
 		}
 		terms = appendNew(terms, term)
 	}
-	for _, term := range []Term{
-		{"LOST", "the holder can lose the lock in an outage of the store of that length"},
-		{"NEVER", "a dead holder can block the others for good"},
-	} {
-		if has(term.Word) {
+	for _, term := range fixedTerms { // a requirement may be undecided where no fault is
+		isExplained := slices.ContainsFunc(terms, func(known Term) bool { return known.Word == term.Word })
+		if !isExplained && t.Choice.hasCell(term.Word) {
 			terms = append(terms, term)
 		}
 	}
-	return terms
+	return append(terms, requirementTerms(t.matrix)...)
+}
+
+// requirementTerms explains the words in the rows for the requirements and for the settings.
+func requirementTerms(m *report.Matrix) (terms []Term) {
+	used := map[string]bool{}
+	var met []string
+	for i := range m.Choice.Locks {
+		lock := &m.Choice.Locks[i]
+		for _, flag := range []string{outageFlag, failoverFlag} {
+			word, _, _ := strings.Cut(requirementCell(lock, flag).Text, " ")
+			used[word], used[word+" "+flag] = true, true
+		}
+	}
+	if used["OK "+outageFlag] {
+		met = append(met, "the holder keeps the lock in an outage under that length")
+	}
+	if used["OK "+failoverFlag] {
+		met = append(met, "a takeover takes at most that long")
+	}
+
+	if hasSettingsRow(m.Choice) {
+		for i := range m.Choice.Locks {
+			used[settingsCell(m, &m.Choice.Locks[i]).Text] = true
+		}
+	}
+	return filter([]Term{
+		{"OK", strings.Join(met, "; or ")},
+		{"LATE", "a takeover can take that long"},
+		{"LOST", "the holder can lose the lock in an outage of the store of that length"},
+		{"NEVER", "a dead holder can block the others for good"},
+		{"none found", "no lease meets all your requirements"},
+		{"unknown", "no settings are known to pass"},
+	}, func(term Term) bool { return used[term.Word] })
 }

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -15,14 +13,13 @@ import (
 )
 
 // choiceFacts returns what follows the cells of a choice. Each statement stands once, for all the locks that share it.
-func choiceFacts(m *report.Matrix) Facts {
+func choiceFacts(f form, m *report.Matrix) Facts {
 	evidence := *m
 	evidence.Rows = nil
 	for i := range m.Choice.Locks {
 		evidence.Rows = append(evidence.Rows, withAllResults(&m.Choice.Locks[i]))
 	}
 	remarks := remarksOf(&evidence)
-	addJobNotes(&remarks.others, m)
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
 			if c.Check != nil && c.Check.Report != nil && c.Check.Report.Result.Varied != nil {
@@ -35,11 +32,11 @@ func choiceFacts(m *report.Matrix) Facts {
 		With("Settings", offerNotes(m.Choice)...).
 		With("Undecided", undecidedLocks(m)...).
 		With("Warning", slices.Concat(remarks.warnings.Sentences(), readingSentences(m))...).
-		With("Assumes", choiceAssumptions(&evidence)...).
-		withUntested(append(remarks.gaps.Sentences(), unsoughtStuckLocks(m))...).
-		With("Note", slices.Concat(verdictLimits(m), remarks.others.Sentences(), scopeNotes(m))...).
-		With("Checked", choiceScope(m, &evidence)).
-		With("Left out", notCheckedText(m)).
+		With("Assumes", choiceAssumptions(f, &evidence)...).
+		withUntested(remarks.gaps.Sentences()...).
+		With("Note", slices.Concat(verdictLimits(f, m), remarks.others.Sentences(), scopeNotes(m))...).
+		With("Checked", clauseList(choiceScope(m, &evidence), jobsOfAnyLength(m), unsoughtStuckLocks(m))).
+		With("Left out", prose.OneLine(f.leftOut(uncheckedFaults(m)))).
 		WithCommands("See all", otherFaultsCommand(m)).
 		WithCommands("See why", choiceSeeWhy(m))
 }
@@ -73,88 +70,6 @@ func withAllResults(lock *report.Candidate) report.MatrixRow {
 		add(&report.MatrixCell{Faults: "other settings", Verdict: words.Safe, Check: lock.Offer.Check})
 	}
 	return row
-}
-
-// choiceAssumptions lists the conditions of every safe cell and limit, grouped by the locks that share them.
-func choiceAssumptions(m *report.Matrix) []string {
-	var shared Shared
-	locks := 0               // that have any
-	var environment []string // such as "no latency (--travel)", which is about no lock in particular
-	oneLatency := assumeOneLatency(m)
-	for i := range m.Rows {
-		clauses := assumptionsOf(&m.Rows[i])
-		for _, clause := range clauses {
-			if strings.HasSuffix(clause, " (--drift)") || isAboutLatency(clause) && oneLatency {
-				environment = appendNew(environment, clause)
-			} else {
-				shared.Add(m.Rows[i].Name(), clause)
-			}
-		}
-		locks += min(len(clauses), 1)
-	}
-
-	namesOf := func(clause string) string { return strings.Join(shared.names[clause], ", ") }
-	groups := groupBy(shared.texts, namesOf)
-	slices.SortStableFunc(groups, func(a, b []string) int { return len(shared.names[b[0]]) - len(shared.names[a[0]]) })
-
-	var texts []string
-	if slices.ContainsFunc(m.Choice.Locks, func(lock report.Candidate) bool { return len(lock.Cells) > 0 }) {
-		texts = append(texts, jobAssumption(m))
-	}
-	if len(groups) > 0 && len(shared.names[groups[0][0]]) == locks {
-		environment = append(environment, groups[0]...)
-		groups = groups[1:]
-	}
-	texts = append(texts, strings.Join(environment, "; "))
-	for _, group := range groups {
-		texts = append(texts, namesOf(group[0])+": "+strings.Join(group, "; "))
-	}
-	return texts
-}
-
-func isAboutLatency(clause string) bool { return strings.HasSuffix(clause, " (--travel)") }
-
-// assumeOneLatency reports whether no two locks assume different latencies, as DynamoDB and Redis do.
-func assumeOneLatency(m *report.Matrix) bool {
-	var latencies []string
-	for i := range m.Rows {
-		for _, clause := range filter(assumptionsOf(&m.Rows[i]), isAboutLatency) {
-			latencies = appendNew(latencies, clause)
-		}
-	}
-	return len(latencies) <= 1
-}
-
-// openingOfRequirement matches what a condition need not repeat in a list of assumptions.
-var openingOfRequirement = regexp.MustCompile(`^The result for --\S+ assumes that `)
-
-// assumptionsOf returns the conditions of a lock's cells as clauses. It omits the lease, which has a row.
-func assumptionsOf(row *report.MatrixRow) (clauses []string) {
-	for i := range row.Cells {
-		c := &row.Cells[i]
-		conditions := CellConditions(row, c)
-		if conditions == nil && c.Check != nil && c.Check.Report != nil && c.Check.Report.HasSafeLimit() {
-			conditions = c.Check.Conditions()
-		}
-		for _, condition := range conditions {
-			switch {
-			case condition.ListsDefaults:
-				isNoLease := func(item string) bool { return !strings.HasPrefix(item, "a lease of ") }
-				clauses = appendNew(clauses, filter(strings.Split(condition.Text, ", "), isNoLease)...)
-			case !slices.Contains(row.Caveats[c.Faults].Warnings().Texts(), condition.Sentences):
-				clauses = appendNew(clauses, prose.Uncapitalize(openingOfRequirement.ReplaceAllString(condition.Text, "")))
-			}
-		}
-		if isDeclaredExemption(row, c) {
-			clauses = appendNew(clauses, c.Qualifier.Why)
-		}
-		for _, omission := range cellOmissions(c) {
-			if !slices.Contains(commonOmissions(row), omission) {
-				clauses = appendNew(clauses, omission)
-			}
-		}
-	}
-	return clauses
 }
 
 // offerNotes says what the offered settings rest on, and why a failing lock has none.
@@ -237,13 +152,12 @@ func choiceScope(m, evidence *report.Matrix) string {
 	if partly == nil {
 		return checkedPhrase(&unshown)
 	}
-	return strings.Join(nonEmpty(checkedPhrase(&unshown), "larger cases only in part for "+phrase.And(partly)), "; ")
+	return clauseList(checkedPhrase(&unshown), "larger cases only in part for "+phrase.And(partly))
 }
 
-// notCheckedText names the faults that a choice has no row for, or returns "".
-func notCheckedText(m *report.Matrix) string {
+// uncheckedFaults names the first faults that a choice has no row for, and counts the others.
+func uncheckedFaults(m *report.Matrix) (items []string) {
 	choice := m.Choice
-	var items []string
 	if choice.SinglePause && choice.OtherFaults != nil {
 		items = append(items, "a second pause")
 	}
@@ -253,14 +167,11 @@ func notCheckedText(m *report.Matrix) string {
 	if len(kinds) > named+1 {
 		kinds = append(kinds[:named:named], fmt.Sprint(len(kinds)-named, " other faults"))
 	}
-	if items = append(items, kinds...); items == nil {
-		return ""
-	}
-	return prose.OneLine("not checked: " + phrase.And(items))
+	return append(items, kinds...)
 }
 
 func otherFaultsCommand(m *report.Matrix) string {
-	if notCheckedText(m) == "" {
+	if uncheckedFaults(m) == nil {
 		return ""
 	}
 	return "lockcheck compare " + m.Choice.OtherFaultsCommand

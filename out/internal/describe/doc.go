@@ -9,6 +9,8 @@
 //	map        [MapFacts]
 //	compare    [TableOf]
 //
+// A terminal gets [BriefAnswerOf], [BriefThresholdOf] or [BriefTableOf] instead.
+//
 // The other exported functions word single steps, states and commands, for pictures and CI reports.
 //
 // Package report defines the words harm, flaw, exposure, caveat, claim and gap.

@@ -106,7 +106,18 @@ func shortNames(r *report.Report, effects []report.FaultEffect) (names []string)
 // A Risk is a harm that a SAFE does not cover, as a clause, with the flags that show it.
 type Risk struct {
 	Text, Flags string
-	isFault     bool // it is that of one further fault
+	isFault     bool   // it is that of one further fault
+	cause, harm string // of a fault: the parts of Text before and after "can"
+}
+
+// faultRisk returns the risk of one further fault. aside is what it needs beside itself, or "".
+func faultRisk(name, aside, harm, flags string) Risk {
+	risk := Risk{Text: name + " can " + harm, Flags: flags, isFault: true, cause: name, harm: harm}
+	if aside != "" {
+		risk.cause = name + ", " + aside
+		risk.Text = risk.cause + ", can " + harm
+	}
+	return risk
 }
 
 func (r Risk) String() string {
@@ -200,11 +211,12 @@ func faultRisks(r *report.Report) (risks []Risk) {
 		if fault.From != "" {
 			name = faultOf(r, fault.Kind).WithSize(fault.From)
 		}
+		aside := ""
 		if fault.Combined {
-			name += ", with " + accompanyingFaults(r, fault.Kind) + ","
+			aside = "with " + accompanyingFaults(r, fault.Kind)
 		}
 		harm := wording(r, cmp.Or(fault.Property, e.Property)).Harm
-		risks = append(risks, Risk{Text: name + " can " + harm, Flags: fault.Flags, isFault: true})
+		risks = append(risks, faultRisk(name, aside, harm, fault.Flags))
 	}
 	return risks
 }
@@ -217,7 +229,7 @@ func furtherPauseRisk(r *report.Report) Risk {
 		name = "a second pause"
 	}
 	effect := r.Exposure.FurtherPause
-	return Risk{Text: name + " can " + wording(r, effect.Property).Harm, Flags: effect.Flags, isFault: true}
+	return faultRisk(name, "", wording(r, effect.Property).Harm, effect.Flags)
 }
 
 // noOtherFault says that no single fault outside a SAFE check breaks the lock. It returns "" unless
@@ -334,7 +346,7 @@ func timeLimitUndecided(r *report.Report) bool {
 }
 
 // unmodelledFaults names the faults that the model lacks, about which a SAFE says nothing, or returns "".
-func unmodelledFaults(r *report.Report) string {
+func unmodelledFaults(f form, r *report.Report) string {
 	if r.Exposure == nil || r.Result.Verdict != checker.Safe {
 		return ""
 	}
@@ -345,12 +357,12 @@ func unmodelledFaults(r *report.Report) string {
 	names := pluralNames(r, absent)
 
 	// If the model lacks every fault of the lock's store, one phrase stands for them all.
-	storeFaults := filter(words.Faults(""), func(f words.Fault) bool { return f.OfStore })
+	storeFaults := filter(words.Faults(""), func(fault words.Fault) bool { return fault.OfStore })
 	absentElsewhere := filter(absent, func(e report.FaultEffect) bool { return !words.FaultOf("", e.Kind).OfStore })
 	if len(absent)-len(absentElsewhere) == len(storeFaults) {
 		names = append(pluralNames(r, absentElsewhere), "failures of "+words.Store(r.Backend))
 	}
-	return "not checked: " + phrase.And(names)
+	return f.leftOut(names)
 }
 
 func pluralNames(r *report.Report, effects []report.FaultEffect) (names []string) {

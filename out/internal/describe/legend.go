@@ -30,9 +30,11 @@ var fixedTerms = []Term{
 func (t *Table) legend() (terms []Term) {
 	var severe, lesser, readingUnchecked []Term
 	used := map[string]bool{}
+	someAddStuck := false
 	for _, gridRow := range t.Grid.Rows {
 		for column, c := range gridRow.Cells {
 			row := &t.matrix.Rows[column]
+			someAddStuck = someAddStuck || addsStuck(c)
 			switch {
 			case c == nil && gridRow.Heading == report.ReadingWork:
 				readingUnchecked = []Term{{notChecked, "only a Murphi model of your own is checked with a job that reads"}}
@@ -46,6 +48,9 @@ func (t *Table) legend() (terms []Term) {
 				severe = appendNew(severe, Term{"UNSAFE", rowWording(row, cmp.Or(c.Harm, c.Property)).Fails})
 			}
 		}
+	}
+	if someAddStuck {
+		lesser = append(lesser, Term{"..., " + words.Stuck, "the lock can also get stuck for good"})
 	}
 	others := append(filter(fixedTerms, func(term Term) bool { return used[term.Word] }), readingUnchecked...)
 	terms = slices.Concat(joinMeanings(severe), joinMeanings(lesser), joinMeanings(others))

@@ -68,3 +68,6 @@ func joined(sentences ...string) string { return strings.Join(nonEmpty(sentences
 
 // commaList joins items with commas, without a conjunction.
 func commaList(items []string) string { return strings.Join(items, ", ") }
+
+// clauseList joins the clauses that are not empty with semicolons.
+func clauseList(clauses ...string) string { return strings.Join(nonEmpty(clauses...), "; ") }

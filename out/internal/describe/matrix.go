@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 
@@ -46,6 +47,22 @@ func RowHeadings(m *report.Matrix) []string {
 // Cell returns the text of a cell, which is nil for a fault that the protocol
 // does not model. The whole library's matrix has room only for a short form.
 func Cell(m *report.Matrix, c *report.MatrixCell) string {
+	word := verdictOfCell(m, c)
+	if m.Selected && addsStuck(c) {
+		return word + ", " + words.Stuck
+	}
+	return word
+}
+
+// addsStuck reports whether a cell, which may be nil, has a stuck lock that its other words do not name.
+func addsStuck(c *report.MatrixCell) bool {
+	if c == nil || !c.AlsoStuck {
+		return false
+	}
+	return !Lesser(c) || !slices.Contains(strings.Split(c.Also, ", "), words.Stuck)
+}
+
+func verdictOfCell(m *report.Matrix, c *report.MatrixCell) string {
 	switch {
 	case c == nil:
 		return "-"

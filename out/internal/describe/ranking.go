@@ -12,6 +12,7 @@ import (
 // A headline ranks locks. This file finds where a rank comes from the check, and not from the lock.
 
 // exemptionsBehindRank returns the conditions under which a lock is spared a fault that breaks another one.
+// It leaves the version of a server to the cell's note.
 func exemptionsBehindRank(m *report.Matrix, row *report.MatrixRow) (clauses []string) {
 	for i := range row.Cells {
 		c := &row.Cells[i]
@@ -20,7 +21,7 @@ func exemptionsBehindRank(m *report.Matrix, row *report.MatrixRow) (clauses []st
 			continue
 		}
 		for _, condition := range CellConditions(row, c) {
-			if condition.ExemptsFault {
+			if condition.ExemptsFault && !condition.NamesVersion {
 				clauses = appendNew(clauses, condition.Text)
 			}
 		}

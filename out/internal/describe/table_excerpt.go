@@ -25,7 +25,7 @@ func ExcerptOf(m *report.Matrix) *Table {
 	grid := gridOf(m)
 	omitted := filter(grid.Rows, needsNoRow)
 	grid.Rows = slices.DeleteFunc(grid.Rows, needsNoRow)
-	return tableWith(m, grid, conditionsOfRows(m, omitted))
+	return tableWith(long, m, grid, conditionsOfRows(m, omitted))
 }
 
 // conditionsOfRows words the notes of some rows' cells, each after its lock and faults.
@@ -35,7 +35,7 @@ func conditionsOfRows(m *report.Matrix, rows []GridRow) (sentences []string) {
 		var faultsOf Shared
 		for _, row := range rows {
 			if c := row.Cells[column]; c != nil {
-				for _, note := range notesOf(lock, c) {
+				for _, note := range notesOf(long, lock, c) {
 					faultsOf.Add(row.Heading, strings.TrimPrefix(note, "if "))
 				}
 			}

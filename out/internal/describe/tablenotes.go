@@ -40,18 +40,26 @@ func libraryNotes(m *report.Matrix) (notes []string) {
 }
 
 // verdictLimits returns the notes that keep a reader from taking an UNSAFE or a SAFE for more than it is.
-func verdictLimits(m *report.Matrix) (notes []string) {
+func verdictLimits(f form, m *report.Matrix) (notes []string) {
+	anyLength := "A pause or delay may last any time, so it can outlast a lease or session. To check yours, run a second table with --job-time, and --pause or --delay."
+	onlyStorage := "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder" + happensTwice + "."
+	if f == brief {
+		anyLength = "A pause or delay may outlast any lease. To check yours, add --job-time, and --pause or --delay."
+		onlyStorage = "Fencing protects only storage" + happensTwice + "."
+	}
+
 	if slices.ContainsFunc(m.Rows, breaksUnderUnboundedFault) {
-		notes = append(notes, "A pause or delay may last any time, so it can outlast a lease or session. To check yours, run a second table with --job-time, and --pause or --delay.")
+		notes = append(notes, anyLength)
 	}
 	isFenced := func(row report.MatrixRow) bool { return row.Fenced }
 	if slices.ContainsFunc(m.Rows, isFenced) && len(m.Properties) == 0 {
-		notes = append(notes, "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder"+happensTwice+".")
+		notes = append(notes, onlyStorage)
 	}
 	return notes
 }
 
-// unsoughtStuckLocks names the locks that have a SAFE cell without a search for a stuck lock, or returns "".
+// unsoughtStuckLocks names the locks that have a SAFE cell without a search for a stuck lock, as a phrase that
+// follows "Checked". It may be empty.
 func unsoughtStuckLocks(m *report.Matrix) string {
 	isStuckLock := func(s report.Skipped) bool { return s.Name == words.Recoverable && s.Flags != "" }
 	skipsSearch := func(c report.MatrixCell) bool {
@@ -67,7 +75,22 @@ func unsoughtStuckLocks(m *report.Matrix) string {
 	if locks == nil {
 		return ""
 	}
-	return "whether " + phrase.Or(locks) + " can get stuck for good; that needs --timing any"
+	return "not whether " + phrase.Or(locks) + " can get stuck (--timing any)"
+}
+
+// jobsOfAnyLength names the locks whose job may take longer than the user has said, as a phrase that follows
+// "Checked". It may be empty.
+func jobsOfAnyLength(m *report.Matrix) string {
+	var locks []string
+	for _, row := range m.Rows {
+		if row.IgnoresJobTime {
+			locks = append(locks, row.Name())
+		}
+	}
+	if locks == nil {
+		return ""
+	}
+	return phrase.And(locks) + " with a job of any length"
 }
 
 // breaksUnderUnboundedFault reports whether a library lock loses data under a pause or delay of any length.
@@ -128,7 +151,7 @@ func exemptions(m *report.Matrix) (sentences []string) {
 	names := map[reason][]string{}
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
-			if c.Qualifier.Mark != report.NotApplicable || m.Selected && notesOf(&row, &c) != nil {
+			if c.Qualifier.Mark != report.NotApplicable || m.Selected && notesOf(long, &row, &c) != nil {
 				continue
 			}
 			r := reason{c.Faults, c.Qualifier.Why}

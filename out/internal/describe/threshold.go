@@ -48,22 +48,28 @@ func newThreshold(clause string, limit *checker.Limit, model report.Model) *Thre
 }
 
 // ThresholdOf says what a lock survives, and which settings it needs.
-func ThresholdOf(all *report.Tolerances) *Threshold {
+func ThresholdOf(all *report.Tolerances) *Threshold { return thresholdIn(long, all) }
+
+// BriefThresholdOf is [ThresholdOf] with only what the user must know or do.
+func BriefThresholdOf(all *report.Tolerances) *Threshold { return thresholdIn(brief, all) }
+
+func thresholdIn(f form, all *report.Tolerances) *Threshold {
 	t, unsafeDrift := splitDrift(all)
 	a := newThreshold(tolerancesClause(t), t.Limit, t.Request.Model)
 	if t.Limit != nil && !t.IsIncomplete() {
 		a = newThreshold(tolerancesClause(t), nil, t.Request.Model)
 		a.Warnings = []string{"The advice is incomplete: " + report.LimitText(t.Limit) + "."}
 	}
-	a.Warnings = slices.Concat(a.Warnings, headlineWarnings(t.Request), nonEmpty(tolerancesExcept(t)))
+	except, _ := tolerancesExcept(t)
+	a.Warnings = slices.Concat(a.Warnings, headlineWarnings(t.Request), nonEmpty(except))
 
 	lock := Part{Sentences: nonEmpty(lockText(t.Request), defaultJobOfFigures(t.Request))}
 	if t.Unsafe {
 		lock.Facts = lock.Facts.WithCommands("See how", Command(t.Request))
 	}
-	figures := presentFigures(t, unsafeDrift)
+	figures := presentFigures(f, t, unsafeDrift)
 	recommendation := Part{Facts: recommendationFacts(t)}
-	rest := Part{Facts: append(toleranceFix(t), toleranceConditions(t)...).Merged()}
+	rest := Part{Facts: append(toleranceFix(t), toleranceConditions(f, t)...).Merged()}
 	a.Parts = []Part{lock, figures, recommendation, rest}
 	if hasRequirements(t) { // the recommendation answers them
 		a.Parts = []Part{lock, recommendation, figures, rest}
@@ -74,10 +80,16 @@ func ThresholdOf(all *report.Tolerances) *Threshold {
 }
 
 // presentFigures says what the lock does and does not survive with its present settings.
-func presentFigures(t *report.Tolerances, unsafeDrift []string) Part {
-	unsafe := unsafeList(t)
+func presentFigures(f form, t *report.Tolerances, unsafeDrift []string) Part {
+	unsafe := unsafeList(f, t)
 	unsafe.Items = append(unsafe.Items, unsafeDrift...)
 	withItems := func(lists ...List) []List { return filter(lists, func(list List) bool { return list.Items != nil }) }
+
+	// How to outlast an outage or to shorten a takeover is the answer only for a user who has requirements.
+	adviceForm := f
+	if hasRequirements(t) {
+		adviceForm = long
+	}
 
 	r := t.Recommendation
 	foundSettings := hasRequirements(t) && r.Options != "" && !r.Conflict
@@ -85,9 +97,9 @@ func presentFigures(t *report.Tolerances, unsafeDrift []string) Part {
 	case foundSettings && !r.Keep: // the effect of that change has given the present limits
 		return Part{Lists: withItems(unsafe)}
 	case t.Unsafe: // it survives nothing
-		return Part{Sentences: takeoverSentences(t)}
+		return Part{Sentences: takeoverSentences(adviceForm, t)}
 	}
-	return Part{Lists: withItems(safeList(t), unsafe), Sentences: downtimeSentences(t)}
+	return Part{Lists: withItems(safeList(f, t), unsafe), Sentences: downtimeSentences(adviceForm, t)}
 }
 
 // VariedThresholdOf says where the verdict flips as one duration varies.

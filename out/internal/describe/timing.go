@@ -93,7 +93,7 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 // shutdownFlag is the time that a leader takes to stop its work, and stopsAtOnce the condition that it is 0s.
 const (
 	shutdownFlag = "--shutdown"
-	stopsAtOnce  = "if the leader stops at once"
+	stopsAtOnce  = "if the leader stops at once (" + shutdownFlag + ")"
 )
 
 // ifLeaderStops ends the headline of a SAFE with the time in which the leader has to stop its work, if the user
@@ -105,6 +105,12 @@ func ifLeaderStops(r *report.Report) string {
 		return ""
 	}
 	return ", if the leader stops within " + limit.FirstUnsafe
+}
+
+// marginAssumesInstantStop reports whether the [MarginText] of a report ends in [stopsAtOnce].
+func marginAssumesInstantStop(r *report.Report) bool {
+	m := r.Margin
+	return r.HasSafeLimit() && m.FirstUnsafe != "" && "--"+m.WorkFlag == shutdownFlag && m.WorkTime == "0s"
 }
 
 // leasePhrase returns a text like "a 30s lease that is renewed every 10s", or "" for nil.
@@ -171,10 +177,16 @@ func workTimeText(r *report.Report) string {
 	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
 		return ""
 	}
+	if isInHeadline := ifLeaderStops(r) != "" && headlineHasAssumptions(r); isInHeadline {
+		if marginAssumesInstantStop(r) { // that sentence names the flag
+			return ""
+		}
+		return "Give your leader's time with " + shutdownFlag + "."
+	}
 	hasNoLimit := !r.Work.Undecided && r.Work.FirstUnsafe == "" && r.Work.Flag != "shutdown"
 	isRenewed := r.Renewal != nil && r.Renewal.Every != ""
 	if hasNoLimit && isRenewed {
-		return "The job's length does not matter, because the lease is renewed."
+		return "The job's length does not matter."
 	}
 	limit := workLimit(*r.Work, r.Job)
 	hasBound := !r.Work.Undecided && r.Work.LastSafe != "" && r.Work.FirstUnsafe != ""

@@ -35,6 +35,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		writeGrid(&b, m, table, gate)
 	}
 	writeSmallPrint(&b, table, m.Selected)
+	if m.Command != "" { // a note or a comment is read far from its terminal
+		b.WriteString("\nMade by " + Code("lockcheck compare "+m.Command) + "\n")
+	}
 	if suite := finding.SuiteBeside(m); suite != nil {
 		b.WriteString("\n" + Summary(suite, MaxSize-b.Len()))
 	}
