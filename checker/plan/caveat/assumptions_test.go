@@ -160,8 +160,8 @@ func TestDefaultDurationIsAssumedOnlyIfItMatters(t *testing.T) {
 
 func TestDefaultWorkIsCalledInstantOnlyIfTheWholeJobIs(t *testing.T) {
 	type wording struct {
-		brief, besideWorkLimit string
-		explained              bool
+		brief     string
+		explained bool
 	}
 	own := traits{
 		"slow":    replaces("WORK 0s", "WORK 1s"),
@@ -169,14 +169,14 @@ func TestDefaultWorkIsCalledInstantOnlyIfTheWholeJobIs(t *testing.T) {
 	}
 	wordingOf := func(f fake) wording {
 		caveat := f.defaultDurations()[0]
-		return wording{caveat.Brief, caveat.BriefBesideWorkLimit, mentions(caveat.Text, "With --work 0s")}
+		return wording{caveat.Brief, mentions(caveat.Text, "With --work 0s")}
 	}
-	const instant, otherSteps = "instant work (--work)", "the client's other steps take no time (--work)"
+	const instant, otherSteps = "no work time (--work)", "no slow step outside the job (--work)"
 	table[wording]{own, "library timed ttl=5s", wordingOf, map[string]wording{
-		"":         {instant, "", false},
-		"no-work":  {instant, "", false},
-		"latency":  {instant + ", no latency (--travel)", "no latency (--travel)", false},
-		"slow":     {"--work 1s", "--work 1s", false},
-		"job-time": {otherSteps, otherSteps, true},
+		"":         {instant, false},
+		"no-work":  {otherSteps, false},
+		"latency":  {instant + " or latency (--travel)", false},
+		"slow":     {"--work 1s", false},
+		"job-time": {otherSteps, true},
 	}}.run(t)
 }

@@ -83,9 +83,9 @@ func TestDefaultDurationsAreThoseWithoutASource(t *testing.T) {
 		specs.Entry
 		words, want string
 	}{
-		{specs.Entry{}, "timed faults=pause", "a lease of 10s (--ttl), instant work (--work), --max-pause 1s, equal clock rates (--drift)"},
-		{specs.Entry{}, "timed faults=crash drift=1%", "a lease of 10s (--ttl), instant work (--work)"},
-		{specs.Entry{}, "pause=1s ttl=5s drift=1%", "instant work (--work)"},
+		{specs.Entry{}, "timed faults=pause", "a lease of 10s (--ttl); --max-pause 1s; no work time (--work) or clock drift (--drift)"},
+		{specs.Entry{}, "timed faults=crash drift=1%", "a lease of 10s (--ttl); no work time (--work)"},
+		{specs.Entry{}, "pause=1s ttl=5s drift=1%", "no work time (--work)"},
 		{specs.Entry{Sources: map[string]string{"ttl": "a/b c"}, Durations: map[string]string{"work": "2s"}}, "pause=1s drift=1%", "--work 2s"},
 		{specs.Entry{Durations: map[string]string{"work": "ttl/2"}}, "pause=1s ttl=5s drift=1%", ""},
 	} {
@@ -104,7 +104,7 @@ func TestWorkIsNotCalledInstantIfAnotherDurationBoundsTheJob(t *testing.T) {
 		"--! duration DRIFT", "--! duration HOLD 1s \"the job\" role work\n--! duration DRIFT",
 		"WORK + MAX_PAUSE", "WORK + HOLD + MAX_PAUSE")
 	r := plantest.Must(plantest.Check(t.Context(), plantest.Plan(m, "pause=1s ttl=5s drift=1% hold=2s")))
-	plantest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "the client's other steps take no time (--work)")
+	plantest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "no slow step outside the job (--work)")
 }
 
 func TestSelectedPropertiesStateTheirAssumption(t *testing.T) {
@@ -158,7 +158,7 @@ func TestFiguresHaveNoCaveatAboutAFatalFaultOrAVariedDuration(t *testing.T) {
 	caveat.ApplyToFigures(t.Context(), c, r, []string{"loss"}, []string{"crash"}, "max-pause", "drift")
 	plantest.Equal(t, "caveats", r.Caveats,
 		"[Untested: loss never fired with these parameters. SAFE assumes values that you did not give: --ttl 10s, --work 0s. The model leaves out lost responses.]")
-	plantest.Equal(t, "assumed", r.CaveatList[1].Brief, "a lease of 10s (--ttl), instant work (--work)")
+	plantest.Equal(t, "assumed", r.CaveatList[1].Brief, "a lease of 10s (--ttl); no work time (--work)")
 }
 
 func TestScopeOfRoundsTokensAndClocks(t *testing.T) {

@@ -125,6 +125,7 @@ func TestInvariantIsVacuousIfNoRunReportsWhatItJudges(t *testing.T) {
 			rule begin note(); end;
 			invariant "no-lost-update" held | !held;  --! when-called note
 			invariant "no-wrong-refusal" held | !held;  --! when-called note`),
+		"accepts":       adds("procedure note_accept(); begin end; rule begin if held then note_accept(); end; end;"),
 		"no-write":      missing(writeReported),
 		"no-read":       missing(readReported),
 		"blind-writes":  missing(writeFollowsRead),
@@ -132,6 +133,8 @@ func TestInvariantIsVacuousIfNoRunReportsWhatItJudges(t *testing.T) {
 		"one-unwritten": missing(allWritten),
 	}
 	const unaccepted = "Vacuous: no run reaches `note_accept`, so no-lost-update cannot fail. Call it wherever storage accepts a write."
+	const rejected = "Vacuous: storage accepts no write, so no-lost-update cannot fail. " +
+		"Correct what keeps every write from reaching the call of `note_accept`."
 	const blind = "Vacuous: no accepted write depends on a read, so no-lost-update cannot fail. " +
 		"Call `note_read` for the same resource, before the write takes its `stamp_of`."
 	const oneBlind = "Vacuous: no accepted write depends on one resource's read, so no-lost-update cannot fail. " +
@@ -139,6 +142,7 @@ func TestInvariantIsVacuousIfNoRunReportsWhatItJudges(t *testing.T) {
 	table[string]{own, "judged", func(f fake) string { return joined(f.unjudged(f.res).Texts()) }, map[string]string{
 		"":                                  "",
 		"no-write":                          unaccepted,
+		"no-write accepts":                  rejected,
 		"no-write violates:no-lost-update":  "",
 		"no-write skips:no-lost-update":     "",
 		"blind-writes":                      blind,

@@ -263,7 +263,7 @@ func TestMergedReportHasAllPropertiesAndTheAssumptionsOfASafe(t *testing.T) {
 
 func TestLoopKeepsOnlyTheCaveatsThatConcernTheUser(t *testing.T) {
 	r := &report.Report{}
-	addCaveats(r, report.Caveat{Kind: report.CaveatIgnored, Text: "a"}, precondition("b"), report.Caveat{Kind: report.CaveatApproximate, Text: "c"})
+	addCaveats(r, report.Caveat{Kind: report.CaveatIgnored, Text: "a"}, precondition("b", ""), report.Caveat{Kind: report.CaveatApproximate, Text: "c"})
 	dropInternalCaveats(r)
 	expect(t, "caveats", []any{r.Caveats, r.CaveatList.Texts()}, "[[b] [b]]")
 }

@@ -42,7 +42,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		},
 		{
 			command: "compare redis redlock etcd zookeeper" + figures, exit: cli.ExitUnsafe,
-			has:   []string{"SAFE <10s UNSAFE SAFE <40s SAFE <24.5s", "zookeeper: checked with a job of any length"},
+			has:   []string{"SAFE <10s UNSAFE SAFE <40s SAFE <24.5s", "zookeeper with a job of any length"},
 			lacks: []string{"has no effect", "takeover"},
 		},
 		{command: two + " --max-failover 31s", exit: cli.ExitUnsafe, has: []string{"redis cannot meet them with any lease", "none found as it is", "give --renew"}},

@@ -5,6 +5,7 @@ import (
 	"html"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -127,10 +128,16 @@ func TestEveryFormatHasEachConditionOfASafe(t *testing.T) {
 	}
 }
 
-// states reports whether a text has a condition, in its brief form or in sentences.
+// states reports whether a text has a condition in any of its wordings. Each of some defaults may stand alone.
 func states(text string, condition report.Condition) bool {
 	text = wordsOf(text)
-	return strings.Contains(text, wordsOf(condition.Text)) || strings.Contains(text, wordsOf(condition.Sentences))
+	has := func(wording string) bool { return wording != "" && strings.Contains(text, wordsOf(wording)) }
+	if condition.Defaults != nil {
+		limitsWork := has("the work must take") || has("a job of any length")
+		isMissing := func(d report.Default) bool { return !has(d.Flag) && (d.Flag != "work" || !limitsWork) }
+		return !slices.ContainsFunc(*condition.Defaults, isMissing)
+	}
+	return has(condition.Text) || has(condition.Sentences) || has(condition.Gist)
 }
 
 func TestJSONListsTheConditions(t *testing.T) {
@@ -199,7 +206,7 @@ func TestBriefResultOfTheCatalogueHasItsRunAndEachConditionOnce(t *testing.T) {
 
 // Only a check finds out how long the work may take, so the others must say that it takes no time.
 func TestSafeStatesItsWorkTimeOnce(t *testing.T) {
-	const instant, limit = "instant work", "the work must take less than 7h59m40s"
+	const instant, limit = "no work time", "the work must take less than 7h59m40s"
 	t.Chdir(t.TempDir())
 	for command, want := range map[string]string{"check --brief": limit, "compare --brief": instant, "init": instant} {
 		text := wordsOf(clitest.Run(t, strings.Fields(command+" mysql --pause 20s")...).Out)

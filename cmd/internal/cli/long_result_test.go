@@ -19,7 +19,7 @@ var (
 	briefFix      = regexp.MustCompile(`(?m)^Fix  .*(\n .*)*`)
 	briefLabel    = regexp.MustCompile(`(?m)^[A-Z][a-z ]{8} `)
 	// A brief result joins several risks in one row, and shortens sentences and lists of faults.
-	briefRisks  = regexp.MustCompile(`(?m)^But outside this check:(\n  .*)*`)
+	briefRisks  = regexp.MustCompile(`(?m)^But outside this check.*:(\n  .*)*`)
 	riskFlag    = regexp.MustCompile(`(--[a-z-]+) (\S+)`)
 	clauseBreak = regexp.MustCompile(`[.,:;](\s|$)|\\?\n| or \d+ other faults `)
 	endOfAnswer = regexp.MustCompile(`(?m)^Details -`)

@@ -143,11 +143,11 @@ func TestTerminalCountsOnlyFurtherFaults(t *testing.T) {
 		r.Exposure.Faults = append(r.Exposure.Faults, report.FaultEffect{Kind: kind, Outcome: report.Breaks})
 	}
 	a := AnswerOf(r)
-	if got := a.RisksUpTo(3); len(a.Risks) != 6 || !slices.Equal(got, a.Risks) {
-		t.Errorf("one further fault is counted: %v", got)
+	if heading, got := a.BriefRisks(3); len(a.Risks) != 6 || !slices.Equal(got, a.Risks) || heading != a.RiskHeading {
+		t.Errorf("one further fault is counted: %s %v", heading, got)
 	}
 	want := []Risk{a.Risks[0], a.Risks[1], a.Risks[2], {Text: "2 more faults can do harm", Flags: "--brief=false"}, a.Risks[5]}
-	if got := a.RisksUpTo(2); !slices.Equal(got, want) {
+	if _, got := a.BriefRisks(2); !slices.Equal(got, want) {
 		t.Errorf("got %v", got)
 	}
 }

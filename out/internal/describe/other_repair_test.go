@@ -68,7 +68,7 @@ func TestTableAdvisesAnotherLockOnlyAgainstLostData(t *testing.T) {
 	advice := &report.Exposure{Replacement: &report.Replacement{Title: "use etcd", Recipe: "etcd"}}
 	for worst, want := range map[checker.Decision]int{checker.Violated: 1, checker.Holds: 0} {
 		row := report.MatrixRow{Protocol: "x", Advice: advice, Cells: []report.MatrixCell{{Faults: "loss", Verdict: "UNSAFE", Worst: worst}}}
-		if got := repairSentences(&report.Matrix{Rows: []report.MatrixRow{row}}); len(got) != want {
+		if got := repairSentences(long, &report.Matrix{Rows: []report.MatrixRow{row}}); len(got) != want {
 			t.Errorf("if data loss is %v: got %q", worst, got)
 		}
 	}

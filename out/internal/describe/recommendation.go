@@ -30,7 +30,7 @@ func recommendationFacts(t *report.Tolerances) (facts Facts) {
 	case r.Concession != nil:
 		return concessionFacts(r).WithCommands("Confirm", CheckCommand(t.Request, r.Concession.Command))
 	case noSettings && r.Keep: // the lock has no lease
-		return facts.With(label, keepText(r))
+		return facts.With(label, keepText(t))
 	case noSettings && r.Varied == nil: // there was nothing to try
 		return facts.With(label, "Nothing, because "+r.Obstacle+".")
 	case noSettings:
@@ -41,7 +41,7 @@ func recommendationFacts(t *report.Tolerances) (facts Facts) {
 
 	switch {
 	case r.Keep:
-		facts = facts.With(label, keepText(r), partitionText(r))
+		facts = facts.With(label, keepText(t)).With("Also", partitionText(r))
 	case r.Trade:
 		facts = facts.With("Trade", settingLines(tradeText(r), r.Settings, partitionText(r))...)
 	default:
@@ -127,9 +127,13 @@ func remainingRisks(r *report.Recommendation) (sentences []string) {
 	return sentences
 }
 
-// keepText says that the present settings suffice. It advises keeping them only if tests of a
-// real client back the model.
-func keepText(r *report.Recommendation) string {
+// keepText says that the present settings suffice, unless the headline does. It advises keeping them only
+// if tests of a real client back the model.
+func keepText(t *report.Tolerances) string {
+	if isInHeadline := hasRequirements(t) && !t.Unsafe; isInHeadline {
+		return ""
+	}
+	r := t.Recommendation
 	if r.AssumedLease != "" {
 		return "With a lease of " + r.AssumedLease + ", the settings meet " + requirements(r) + "."
 	}

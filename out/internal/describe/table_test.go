@@ -124,7 +124,7 @@ func TestTableNamesTheLocksThatSkipTheSearchForAStuckLock(t *testing.T) {
 		withReport(lock("b", "sss"), "pause", &report.Report{}),
 		withReport(lock("c", "Uss"), "pause", skips()),
 	}}
-	if got, want := unsoughtStuckLocks(m), "whether a can get stuck for good; that needs --timing any"; got != want {
+	if got, want := lines(TableOf(m).Facts), "Checked: not whether a can get stuck (--timing any)"; !slices.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -186,7 +186,7 @@ func workTimeText(r *report.Report) string {
 	hasNoLimit := !r.Work.Undecided && r.Work.FirstUnsafe == "" && r.Work.Flag != "shutdown"
 	isRenewed := r.Renewal != nil && r.Renewal.Every != ""
 	if hasNoLimit && isRenewed {
-		return "The job's length does not matter."
+		return "This SAFE holds for a job of any length."
 	}
 	limit := workLimit(*r.Work, r.Job)
 	hasBound := !r.Work.Undecided && r.Work.LastSafe != "" && r.Work.FirstUnsafe != ""

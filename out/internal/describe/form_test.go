@@ -1,0 +1,214 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+var (
+	noDrift    = report.Default{Flag: "drift", Value: "0%", Text: "clock drift", IsZero: true}
+	noLatency  = report.Default{Flag: "travel", Value: "0s", Text: "latency", IsZero: true}
+	noShutdown = report.Default{Flag: "shutdown", Value: "0s", Text: "time to stop the work", IsZero: true}
+	ourLease   = report.Default{Flag: "ttl", Value: "30s", Text: "a lease of 30s", IsLease: true}
+)
+
+// assuming returns the caveats of a check that rests on some defaults.
+func assuming(defaults ...report.Default) report.CaveatList {
+	all := report.Defaults(defaults)
+	return report.CaveatList{{Kind: report.CaveatAssumed, Text: "SAFE assumes all defaults.", Brief: all.String(), Defaults: &all}}
+}
+
+// whole returns all that an answer says.
+func whole(a *Answer) string {
+	return strings.Join(slices.Concat([]string{a.Clause}, a.Sentences, lines(a.Facts)), "\n")
+}
+
+func TestTimeToStopStandsOnce(t *testing.T) {
+	r := ttlReport()
+	r.Config.Durations = []report.Duration{{Flag: "shutdown", Value: "0s", Default: true}}
+	r.CaveatList = assuming(noShutdown, noDrift)
+	if got := whole(AnswerOf(r)); !strings.Contains(got, "Assumes: no time to stop the work (--shutdown) or clock drift (--drift)") {
+		t.Errorf("without a limit:\n%s", got)
+	}
+
+	r.Work = &report.FaultLimit{Flag: "shutdown", LastSafe: "99ms", FirstUnsafe: "100ms"}
+	margin := &report.Margin{Fault: "pause", LastSafe: "12.9s", Below: "13s", FirstUnsafe: "13s", Budget: new(1), WorkFlag: "shutdown", WorkTime: "0s"}
+	for _, r.Margin = range []*report.Margin{nil, margin} {
+		got := whole(AnswerOf(r))
+		if strings.Count(got, "100ms") != 1 || strings.Count(got, "--shutdown") != 1 || !strings.Contains(got, "Assumes: no clock drift (--drift)\n") {
+			t.Errorf("with the margin %v:\n%s", r.Margin, got)
+		}
+	}
+	if got := DetailsOf(r, nil, false).Caveats; !slices.Equal(got, r.CaveatList.Texts()) {
+		t.Errorf("the details have the caveats %q", got)
+	}
+}
+
+func TestExampleLeaseStandsOnlyInTheHeadline(t *testing.T) {
+	r := ttlReport()
+	r.ExampleLease = "30s"
+	r.Config.Durations = []report.Duration{{Flag: "ttl", Value: "30s", Role: report.LeaseRole}}
+	r.CaveatList = assuming(ourLease)
+	if got := whole(AnswerOf(r)); strings.Count(got, "lease of 30s") != 1 || !strings.Contains(got, "example lease of 30s (--ttl)") {
+		t.Error(got)
+	}
+	r.Vacuous = report.OneClient // that takes its place in the headline
+	if got := whole(AnswerOf(r)); !strings.Contains(got, "Assumes: a lease of 30s (--ttl)") {
+		t.Error(got)
+	}
+}
+
+func TestBriefAnswerHasTheGistOfEachCondition(t *testing.T) {
+	r := ttlReport()
+	r.CaveatList = report.CaveatList{{Kind: report.CaveatPrecondition, Text: "The result assumes that a client waits.", Gist: "a client waits"}}
+	r.Config.Params = []report.Param{{Flag: "clients", Value: "2"}}
+	r.Exposure = &report.Exposure{Timed: true, Faults: []report.FaultEffect{{Kind: "crash", Outcome: report.Harmless}, {Kind: "loss", Outcome: report.NotModelled}}}
+	wantLines(t, BriefAnswerOf(r).Facts,
+		"Assumes: a client waits", "Assumes: the counter is kept", "Left out: lost messages", "Checked: Lease lock, for 2 clients")
+	wantLines(t, AnswerOf(r).Facts,
+		"Assumes: The result assumes that a client waits", "Assumes: the counter is kept",
+		"Harmless: client crashes, each alone; check one to see its conditions",
+		"Left out: not checked: lost messages", "Checked: Lease lock: every order of events for 2 clients")
+}
+
+func TestBriefRisksStateACommonHarmOnce(t *testing.T) {
+	r := ttlReport()
+	r.Exposure = &report.Exposure{Property: "no-stale-write"}
+	for _, kind := range []string{"partition", "reap", "loss"} {
+		r.Exposure.Faults = append(r.Exposure.Faults, report.FaultEffect{Kind: kind, Outcome: report.Breaks, Combined: kind == "partition"})
+	}
+	heading, risks := AnswerOf(r).BriefRisks(1)
+	if heading != "But outside this check, these can overwrite data:" || risks[0].Text != "a network partition, with your pause" || risks[1].Text != "2 more faults" {
+		t.Errorf("got %s %v", heading, risks)
+	}
+
+	r.Exposure.Faults[2].Outcome, r.Exposure.Faults[2].Property = report.Minor, "grant-exclusion"
+	heading, risks = AnswerOf(r).BriefRisks(1)
+	if heading != "But outside this check:" || risks[0].Text != "a network partition, with your pause, can overwrite data" {
+		t.Errorf("with several harms, got %s %v", heading, risks)
+	}
+}
+
+func TestBriefThresholdDoesNotRepeatItsHeadline(t *testing.T) {
+	request := ttlReport()
+	request.Result, request.OtherConditions = nil, nil
+	request.CaveatList = assuming(noShutdown, noDrift)
+	tolerances := &report.Tolerances{
+		Request: request, Fatal: []string{"reap"}, Survived: []string{"pause", "crash"},
+		Work: &report.Duration{Flag: "shutdown", Value: "0s", Default: true},
+		Limits: []report.FaultLimit{
+			{Fault: "pause", LastSafe: "12.9s", FirstUnsafe: "13s"}, {Fault: "delay", LastSafe: "12.9s", FirstUnsafe: "13s"},
+		},
+	}
+	items := func(a *Threshold) (all []string) {
+		for _, list := range a.Parts[1].Lists {
+			all = append(all, list.Items...)
+		}
+		return all
+	}
+
+	a := BriefThresholdOf(tolerances)
+	if !strings.HasSuffix(a.Clause, "under 13s if the leader stops at once (--shutdown)") || !slices.Equal(a.Warnings, []string{"NOT safe from a deleted lock"}) {
+		t.Errorf("it opens with %q and %q", a.Clause, a.Warnings)
+	}
+	if got, want := items(a), []string{"a delayed message under 13s", "a client crash"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	wantLines(t, a.Facts(), "Assumes: no clock drift (--drift)")
+
+	a = ThresholdOf(tolerances)
+	if got := items(a); len(got) != 3 || got[0] != "a client pause or delayed message under 13s" {
+		t.Errorf("the long form has %q", got)
+	}
+	wantLines(t, a.Facts(), "Assumes: no time to stop the work (--shutdown) or clock drift (--drift)")
+}
+
+// choiceOf returns a choice among locks that are SAFE under a pause, each with its caveats.
+func choiceOf(caveats ...report.CaveatList) *report.Matrix {
+	m := &report.Matrix{Selected: true, Choice: &report.Choice{}}
+	for i, list := range caveats {
+		row := withReport(lock(string(rune('a'+i)), "sss"), "pause", &report.Report{CaveatList: list})
+		row.Cells = row.Cells[:1]
+		m.Choice.Locks = append(m.Choice.Locks, report.Candidate{MatrixRow: row})
+	}
+	return m
+}
+
+func TestChoiceMergesConditionsByTheirIdentity(t *testing.T) {
+	ofStore := func(text, gist string) report.Caveat {
+		return report.Caveat{Kind: report.CaveatPrecondition, About: report.AboutStoreInTakeover, Text: text, Gist: gist}
+	}
+	someLatency := report.Default{Flag: "travel", Value: "10ms", Text: "a latency of up to 10ms"}
+	m := choiceOf(
+		append(assuming(ourLease, noDrift, noLatency), ofStore("The store is up.", "")),
+		append(assuming(noShutdown, noDrift, someLatency), ofStore("An election prolongs it.", "the store is up, with no election")))
+
+	const zeros = "Assumes: no clock drift (--drift) or time to stop the work (--shutdown)"
+	wantLines(t, BriefTableOf(m).Facts,
+		zeros, "Assumes: the store is up, with no election", "Assumes: a: no latency (--travel)", "Assumes: b: a latency of up to 10ms (--travel)")
+	wantLines(t, TableOf(m).Facts,
+		zeros, "Assumes: a: no latency (--travel); the store is up", "Assumes: b: a latency of up to 10ms (--travel); an election prolongs it")
+}
+
+func TestChoiceExplainsTheWordsOfItsRequirements(t *testing.T) {
+	m := choiceOf(nil, nil)
+	m.Choice.MaxFailover = "60s"
+	for i, verdict := range []checker.Verdict{checker.Safe, checker.Unsafe} {
+		takeover := report.Requirement{Flag: failoverFlag, Verdict: verdict, Availability: &report.Availability{Longest: "30s"}}
+		m.Choice.Locks[i].Check = &report.Compared{Report: &report.Report{Result: &checker.Result{Verdict: verdict}, Requirements: []report.Requirement{takeover}}}
+	}
+	m.Choice.Locks[1].Offer = &report.Offer{}
+	m.Choice.Locks[0].Caveats, m.Choice.Locks[1].Caveats = map[string]report.CaveatList{}, map[string]report.CaveatList{}
+
+	var explained []string
+	for _, term := range TableOf(m).Legend {
+		explained = append(explained, term.Word)
+	}
+	if want := []string{"SAFE", "OK", "LATE", "unknown"}; !slices.Equal(explained, want) {
+		t.Errorf("the legend has %q, want %q", explained, want)
+	}
+}
+
+func TestBriefTableSaysThatItIsAbridged(t *testing.T) {
+	row := withReport(lock("a", "ssU"), "pause", &report.Report{OtherConditions: []report.Condition{report.Assumed("requests time out", "Set a timeout.")}})
+	row.Backend = ""
+	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}
+	if table := BriefTableOf(m); !table.IsAbridged || !slices.Equal(table.Notes, []string{"if requests time out"}) {
+		t.Errorf("got %t and %q", table.IsAbridged, table.Notes)
+	}
+	if table := TableOf(m); table.IsAbridged || !slices.Equal(table.Notes, []string{"if requests time out. Set a timeout."}) {
+		t.Errorf("the long form has %t and %q", table.IsAbridged, table.Notes)
+	}
+}
+
+func TestHeadlineLeavesAServersVersionToItsNote(t *testing.T) {
+	for namesVersion, want := range map[bool]string{true: "a is SAFE;", false: "a is SAFE if it runs 3.5;"} {
+		exempt := report.Assumed("it runs 3.5", "")
+		exempt.ExemptsFault, exempt.NamesVersion = true, namesVersion
+		row := withReport(lock("a", "sss"), "crash", &report.Report{OtherConditions: []report.Condition{exempt}})
+		row.Cell("crash").Qualifier.Mark = report.NotApplicable
+		table := TableOf(&report.Matrix{Selected: true, Rows: []report.MatrixRow{row, lock("b", "sUU")}})
+		if !strings.Contains(table.Headline, want) || !slices.Equal(table.Notes, []string{"if it runs 3.5"}) {
+			t.Errorf("got %q and %q", table.Headline, table.Notes)
+		}
+	}
+}
+
+func TestCellNamesAStuckLockBesideItsHarm(t *testing.T) {
+	row := lock("a", "Urr")
+	row.Cells[0].AlsoStuck, row.Cells[1].AlsoStuck, row.Cells[2].AlsoStuck = true, true, true
+	row.Cells[2].Also = "stuck"
+	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}
+	for i, want := range []string{"UNSAFE, stuck", "repeats, stuck", "repeats, stuck"} {
+		if got := Cell(m, &row.Cells[i]); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	if legend := TableOf(m).Legend; !strings.HasSuffix(legend[len(legend)-1].Word, "stuck") {
+		t.Errorf("the legend is %v", legend)
+	}
+}
