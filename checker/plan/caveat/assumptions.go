@@ -270,7 +270,7 @@ func (c check) absentWithZero(flag string) string {
 		return "slow step outside the job"
 	}
 	return map[string]string{
-		"work": "work time", "shutdown": "time to stop the work", "buffer": "buffering", "poll": "late keep-alive",
+		"work": "work time", "shutdown": "shutdown delay", "buffer": "buffering", "poll": "late keep-alive",
 		"min-session-timeout": "minimum session", "lock-at-least-for": "minimum hold",
 		c.FlagOf("drift"): "clock drift", c.FlagOf("travel"): "latency",
 	}[flag]

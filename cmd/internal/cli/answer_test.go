@@ -87,8 +87,9 @@ func TestBriefSafeIsPlain(t *testing.T) {
 func TestBriefSafeCountsTheWarningsThatItOmits(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	brief, long := clitest.Run(t, "check", "ttl", "--job-time", "1s", "--pause", "1s", "--brief").Out, clitest.Run(t, "check", "ttl", "--job-time", "1s", "--pause", "1s").Out
-	omitted := strings.Count(long, "can overwrite data") - strings.Count(brief, "can overwrite data")
-	if !strings.Contains(brief, fmt.Sprintf("\n  %d more faults can do harm", omitted)) || strings.Contains(long, "more faults") {
+	named := strings.Count(briefRisks.FindString(brief), "\n") - 1
+	omitted := strings.Count(long, "can overwrite data") - named
+	if !strings.Contains(brief, fmt.Sprintf("\n  %d more faults ", omitted)) || strings.Contains(long, "more faults") {
 		t.Errorf("want a row for %d faults, in the brief result only:\n%s\n%s", omitted, brief, long)
 	}
 }

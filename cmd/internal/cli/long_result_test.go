@@ -72,6 +72,10 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 			}
 
 			answer := endOfAnswer.Split(text(false), 2)[0]
+			// The long result has the sentences of which the brief one has only the gist.
+			for i := range r.CaveatList {
+				r.CaveatList[i].Gist = ""
+			}
 			for _, statement := range statementsOf(text(true)) {
 				if !strings.Contains(oneLine(answer), statement) {
 					t.Errorf("the long result does not begin with %q:\n%s", statement, answer)

@@ -12,7 +12,7 @@ import (
 var (
 	noDrift    = report.Default{Flag: "drift", Value: "0%", Text: "clock drift", IsZero: true}
 	noLatency  = report.Default{Flag: "travel", Value: "0s", Text: "latency", IsZero: true}
-	noShutdown = report.Default{Flag: "shutdown", Value: "0s", Text: "time to stop the work", IsZero: true}
+	noShutdown = report.Default{Flag: "shutdown", Value: "0s", Text: "shutdown delay", IsZero: true}
 	ourLease   = report.Default{Flag: "ttl", Value: "30s", Text: "a lease of 30s", IsLease: true}
 )
 
@@ -31,7 +31,7 @@ func TestTimeToStopStandsOnce(t *testing.T) {
 	r := ttlReport()
 	r.Config.Durations = []report.Duration{{Flag: "shutdown", Value: "0s", Default: true}}
 	r.CaveatList = assuming(noShutdown, noDrift)
-	if got := whole(AnswerOf(r)); !strings.Contains(got, "Assumes: no time to stop the work (--shutdown) or clock drift (--drift)") {
+	if got := whole(AnswerOf(r)); !strings.Contains(got, "Assumes: no shutdown delay (--shutdown) or clock drift (--drift)") {
 		t.Errorf("without a limit:\n%s", got)
 	}
 
@@ -124,7 +124,7 @@ func TestBriefThresholdDoesNotRepeatItsHeadline(t *testing.T) {
 	if got := items(a); len(got) != 3 || got[0] != "a client pause or delayed message under 13s" {
 		t.Errorf("the long form has %q", got)
 	}
-	wantLines(t, a.Facts(), "Assumes: no time to stop the work (--shutdown) or clock drift (--drift)")
+	wantLines(t, a.Facts(), "Assumes: no shutdown delay (--shutdown) or clock drift (--drift)")
 }
 
 // choiceOf returns a choice among locks that are SAFE under a pause, each with its caveats.
@@ -147,7 +147,7 @@ func TestChoiceMergesConditionsByTheirIdentity(t *testing.T) {
 		append(assuming(ourLease, noDrift, noLatency), ofStore("The store is up.", "")),
 		append(assuming(noShutdown, noDrift, someLatency), ofStore("An election prolongs it.", "the store is up, with no election")))
 
-	const zeros = "Assumes: no clock drift (--drift) or time to stop the work (--shutdown)"
+	const zeros = "Assumes: no clock drift (--drift) or shutdown delay (--shutdown)"
 	wantLines(t, BriefTableOf(m).Facts,
 		zeros, "Assumes: the store is up, with no election", "Assumes: a: no latency (--travel)", "Assumes: b: a latency of up to 10ms (--travel)")
 	wantLines(t, TableOf(m).Facts,
