@@ -119,6 +119,9 @@ func TestEveryFormatHasEachConditionOfASafe(t *testing.T) {
 			protocol, _, _ := strings.Cut(args, " ")
 			for format, text := range formatsOfSafe(t, protocol, p, r) {
 				for _, condition := range r.Conditions() {
+					if condition.Defaults != nil && r.Work != nil { // its limit takes the place of that default
+						condition.Defaults = new(condition.Defaults.Without(func(d report.Default) bool { return d.Flag == r.Work.Flag }))
+					}
 					if !states(text, condition) {
 						t.Errorf("%s lacks %q:\n%.3000s", format, condition.Text, text)
 					}
@@ -133,9 +136,7 @@ func states(text string, condition report.Condition) bool {
 	text = wordsOf(text)
 	has := func(wording string) bool { return wording != "" && strings.Contains(text, wordsOf(wording)) }
 	if condition.Defaults != nil {
-		limitsWork := has("the work must take") || has("a job of any length")
-		isMissing := func(d report.Default) bool { return !has(d.Flag) && (d.Flag != "work" || !limitsWork) }
-		return !slices.ContainsFunc(*condition.Defaults, isMissing)
+		return !slices.ContainsFunc(*condition.Defaults, func(d report.Default) bool { return !has(d.Flag) })
 	}
 	return has(condition.Text) || has(condition.Sentences) || has(condition.Gist)
 }
