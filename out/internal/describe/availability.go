@@ -152,7 +152,8 @@ func outageKinds(kinds []report.OutageKind) string {
 }
 
 // takeoverSentences says how long the lock is blocked after each way in which its holder can stop, and
-// what prolongs that wait. The long form adds what shortens it.
+// what prolongs that wait. The brief form says what shortens it only for a lock without a lease, because
+// any user would try a shorter lease.
 func takeoverSentences(f form, t *report.Tolerances) (sentences []string) {
 	a := cmp.Or(t.Availability, &report.Availability{})
 	for _, wait := range a.Waits {
@@ -167,7 +168,7 @@ func takeoverSentences(f form, t *report.Tolerances) (sentences []string) {
 	}
 
 	faster := ""
-	if f == long {
+	if f == long || !t.HasLease {
 		faster = fasterTakeover(a)
 	}
 	sentences = append(sentences, joined(faster, a.ProlongedText()))
