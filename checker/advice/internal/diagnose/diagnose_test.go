@@ -140,6 +140,8 @@ func TestDiagnose(t *testing.T) {
 			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=85s"},
 		"two rejected values": {deployment{"k8s", files{"v.yaml", election("5s", "10s", "20s")}, request.Request{Pause: "2s"}}, effort.Exhaustive,
 			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=15s; v.yaml:3 retryPeriod=2s"},
+		"no single value is valid": {deployment{"k8s", files{"v.yaml", election("1s", "2s", "3s")}, request.Request{Pause: "2s"}}, effort.Standard,
+			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=15s; v.yaml:2 renewDeadline=10s; v.yaml:3 retryPeriod=2s"},
 		"the server's limit": {deployment{"zookeeper", files{"zoo.cfg", "tickTime=1000\n", "app.properties", "zk.sessionTimeoutMs=30000\n"}, pause}, effort.Exhaustive,
 			"pause zoo.cfg:1 tickTime 11.234s; zoo.cfg:1 maxSessionTimeout=40000; app.properties:1 sessionTimeoutMs=40000"},
 		"the work of the files is no knob": {deployment{"sqs", files{"s.yml", "provider:\n  timeout: 60\nQueue:\n  VisibilityTimeout: 30\n"}, request.Request{Pause: "1s"}}, effort.Quick,

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"maps"
 	"math"
+	"math/big"
 	"slices"
 	"sort"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verdict/availability"
 	"lockcheck/checker/verdict/sweep"
+	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/specs"
 )
@@ -155,7 +157,11 @@ func (m *member) reset(p patch, req request.Request, options ...specs.Option) (p
 func (m *member) nearestValid(req request.Request, flag string) (time.Duration, bool) {
 	rejected := durationOrZero(req.Params[flag])
 	var barelyValid time.Duration
+	contradicts := m.contradictionTest(req, flag)
 	for _, d := range roundValuesNear(rejected) {
+		if contradicts(d) {
+			continue
+		}
 		if _, valid := m.planWith(req, flag, d); !valid {
 			continue
 		}
@@ -170,6 +176,29 @@ func (m *member) nearestValid(req request.Request, flag string) (time.Duration, 
 		barelyValid = cmp.Or(barelyValid, d)
 	}
 	return barelyValid, barelyValid > 0
+}
+
+// contradictionTest returns a quick test of whether a value for flag contradicts the request's other
+// durations. All round values may do that, and to plan each of them takes many seconds.
+func (m *member) contradictionTest(req request.Request, flag string) func(time.Duration) bool {
+	values := map[string]*big.Rat{}
+	req.Params = maps.Clone(req.Params)
+	for _, option := range m.tunable(m.sources()) {
+		if d := durationOrZero(req.Params[option.Flag]); d > 0 {
+			values[option.Flag] = big.NewRat(int64(d), 1)
+			delete(req.Params, option.Flag)
+		}
+	}
+	withDefaults, err := verdict.Plan(m.Target, req)
+	if err != nil {
+		return func(time.Duration) bool { return false }
+	}
+
+	return func(d time.Duration) bool {
+		values[flag] = big.NewRat(int64(d), 1)
+		_, err := withDefaults.Settings.WithDurations(withDefaults.Model, values)
+		return errors.As(err, new(*murphi.DurationError))
+	}
 }
 
 // leastDeadline returns the shortest deadline with which the holder outlasts the required
