@@ -35,6 +35,14 @@ type Source struct {
 // PartsOrigin begins the line of [Report.Origins] that names the parts of the files which were checked.
 const PartsOrigin = "checks "
 
+// FiguresOrigin begins the line of [Report.Origins] that says which of several values the figures are for.
+const FiguresOrigin = "the figures are for "
+
+// HasOtherValues reports whether the verdict also covers values that the figures do not.
+func (r *Report) HasOtherValues() bool {
+	return slices.ContainsFunc(r.Origins, func(line string) bool { return strings.HasPrefix(line, FiguresOrigin) })
+}
+
 // CheckedParts returns the words for those parts, or "" if no file was read, and the other Origins.
 func (r *Report) CheckedParts() (parts string, others []string) {
 	i := slices.IndexFunc(r.Origins, func(line string) bool { return strings.HasPrefix(line, PartsOrigin) })

@@ -70,3 +70,16 @@ func (v *view) reportAssumedDefaults() {
 }
 
 func (d Doubt) isOfProgram() bool { return d.program != "" }
+
+// withDefaultsOf returns the judgement of a check that fails with the library's defaults, but passes with a
+// program's own. That leaves the program's parts in doubt, and is no excuse for the others.
+func (j *judge) withDefaultsOf(d Doubt) Judgement {
+	mayBeProgram := setOf(d.readings, (*Reading).partID)
+	j.mutex.Lock() // the reader fills its caches
+	defer j.mutex.Unlock()
+	open := j.blame(filter(j.Readings, func(r *Reading) bool { return !mayBeProgram[r.partID()] }))
+
+	d.Why += ", with which the check passes, but it fails with the library's"
+	origin := report.FiguresOrigin + "the defaults of " + d.program
+	return Judgement{Values: d.readings[0].Values, Sources: j.Sources, Origin: origin, Open: append(open, d), AnyFails: true}
+}

@@ -86,18 +86,21 @@ func (s *Settings) Judge(try func(Values) Outcome) Judgement {
 			result.Origin = cmp.Or(why, chosen.Echo())
 		}
 		if why == "" {
-			result.Open = j.blame()
+			result.Open = j.blame(s.Readings)
 		}
 		s.mutex.Unlock()
 	}
 
-	for _, d := range s.Doubts {
-		// A failure with the library's defaults is not certain if a program's own pass.
-		if d.isOfProgram() && j.outcome(d.readings[0].Values) == Passes && j.outcome(result.Values) == Fails {
-			d.Why += ", with which the check passes, but it fails with the library's"
-			origin := "the figures are for the defaults of " + d.program
-			return Judgement{Values: d.readings[0].Values, Sources: s.Sources, Origin: origin, Open: []Doubt{d}, AnyFails: true}
-		}
+	doubts := s.Doubts
+	passesWithOwnDefaults := func(d Doubt) bool { return d.isOfProgram() && j.outcome(d.readings[0].Values) == Passes }
+	if i := slices.IndexFunc(doubts, passesWithOwnDefaults); i >= 0 && j.outcome(result.Values) == Fails {
+		result, passing = j.withDefaultsOf(doubts[i]), doubts[i].readings[:1]
+		doubts = slices.Delete(slices.Clone(doubts), i, i+1)
+	} else if i >= 0 && result.Origin == "" {
+		result.Sources, result.Origin = s.Sources, report.FiguresOrigin+"the library's defaults"+holdsForOthers
+	}
+
+	for _, d := range doubts {
 		failsWith := func(r *Reading) bool {
 			changed := Values{WithChanges(r.Flags, s.Flags(), d.Flags), WithChanges(r.LoopOptions, s.LoopOptions, d.LoopOptions)}
 			return j.outcome(changed) > j.accepted
@@ -153,10 +156,10 @@ func (j *judge) choose() (_ *Reading, why string) {
 
 const jobTimeAnswer = "add --job-time with the longest that yours takes"
 
-// blame returns a doubt for each part that fails.
-func (j *judge) blame() (all []Doubt) {
+// blame returns a doubt for each part that fails in some readings.
+func (j *judge) blame(among []*Reading) (all []Doubt) {
 	failsItself := setOf(filter(j.Readings, func(r *Reading) bool { return r.kind != withBorrowed && j.fails(r) }), (*Reading).partID)
-	for _, readings := range groupBy(j.Readings, (*Reading).partID) {
+	for _, readings := range groupBy(among, (*Reading).partID) {
 		failing := slices.DeleteFunc(slices.Clone(readings), func(r *Reading) bool {
 			return !j.fails(r) || r.lender != nil && failsItself[r.lender.id] // leaving that one out settles both
 		})
@@ -291,7 +294,7 @@ func (s *Settings) OtherValues(flags map[string]string) (all []Doubt) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	if len(readings) > 1 {
-		all = j.blame()
+		all = j.blame(s.Readings)
 	}
 	return append(all, filter(s.Doubts, func(d Doubt) bool { return d.HasValues() })...)
 }

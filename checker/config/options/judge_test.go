@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockcheck/checker/report"
 )
 
 // needsAMinute stands for a check that passes with a lease of a minute, which no product has by default. Like
@@ -409,4 +411,37 @@ func TestSchemasAreNoLocks(t *testing.T) {
 		one("k8s-lease", "a.yml", schema+"  properties:\n    leaseDuration: {default: 9s}\n"+lock, "INCOMPLETE"),
 		one("k8s-lease", "a.yml#2", large+lock, "SAFE | a.yml:300008"),
 	)
+}
+
+func TestAProgramsDefaultsExcuseNoOtherPart(t *testing.T) {
+	containers := "{name: a, image: cert-manager-controller, args: [--leader-elect]}, " +
+		"{name: operator, args: [--leader-elect, --leader-elect-lease-duration=16s, --leader-elect-renew-deadline=10s, --leader-elect-retry-period=3s]}"
+	s := one("k8s-lease", "a.yml", deployment("a", containers), "")
+	settings, err := s.read([]string{s.args})
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := settings.Judge(func(values Values) Outcome {
+		if values.Flags["lease-duration"] == "60s" {
+			return Passes
+		}
+		return Fails
+	})
+	if len(got.Open) != 2 || !strings.Contains(got.Open[0].Why, "16s") || !got.Open[1].isOfProgram() {
+		t.Errorf("got the doubts %+v, want the operator's and the program's", got.Open)
+	}
+}
+
+func TestFiguresSayWhoseDefaultsTheyAreFor(t *testing.T) {
+	for image, hasOtherValues := range map[string]bool{"operator": false, "csi-attacher": true} {
+		s := one("k8s-lease", "a.yml", deployment("a", "{name: a, image: "+image+", args: [--leader-elect]}"), "")
+		settings, err := s.read([]string{s.args})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := settings.Judge(func(Values) Outcome { return Passes })
+		if r := (report.Report{Origins: []string{got.Origin}}); r.HasOtherValues() != hasOtherValues {
+			t.Errorf("%s: got the origin %q", image, got.Origin)
+		}
+	}
 }

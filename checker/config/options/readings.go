@@ -388,8 +388,10 @@ func (s *Settings) sourcesOf(chosen *Reading) (all []report.Source) {
 
 // Echo returns the line that says which of several readings a result shows.
 func (r *Reading) Echo() string {
-	return "the figures are for " + r.part.label() + " " + r.with() + "; a SAFE must hold for the other values too"
+	return report.FiguresOrigin + r.part.label() + " " + r.with() + holdsForOthers
 }
+
+const holdsForOthers = "; a SAFE must hold for the other values too"
 
 // with returns the values of a reading, as a phrase.
 func (r *Reading) with() string {

@@ -104,6 +104,9 @@ func ifLeaderStops(r *report.Report) string {
 	if limit == nil || "--"+limit.Flag != shutdownFlag || limit.Undecided || limit.FirstUnsafe == "" || !slices.ContainsFunc(r.Config.Durations, isAssumed) {
 		return ""
 	}
+	if r.HasOtherValues() { // which may leave it less time
+		return ", if the leader stops at once"
+	}
 	return ", if the leader stops within " + limit.FirstUnsafe
 }
 
