@@ -89,5 +89,4 @@ func hasAll(params, wanted map[string]string) bool {
 type Contrast struct {
 	Faults []string `yaml:"faults"`  // the check has no other kinds
 	Text   string   `yaml:"only-if"` // a clause
-	Brief  string   `yaml:"brief"`   // a shorter one, for a brief table; it may be empty
 }

@@ -49,13 +49,14 @@ func noteLatency(ctx context.Context, p *plan.Plan, t *report.Tolerances) {
 	if travel, hasTravel := p.Duration("travel"); !hasTravel || !p.Given(travel.Flag) {
 		return
 	}
-	for _, limit := range t.Limits {
+	for i, limit := range t.Limits {
 		isStall := limit.Fault == "pause" || limit.Fault == "delay"
 		if !isStall || limit.Partition || limit.FirstUnsafe != "" {
 			continue
 		}
 		faulty, err := p.With(plan.Change{Faults: limit.Fault + "=1", Advisory: true})
 		if err == nil && needsNoLatency(ctx, faulty, limit.Flag, limit.LastSafe) {
+			t.Limits[i].NeedsNoLatency = true
 			note := latencyNote(p, limit.Fault)
 			t.Notes = append(t.Notes, note)
 			t.Request.Notes = append(t.Request.Notes, note)

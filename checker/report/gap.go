@@ -119,16 +119,20 @@ func VariationNote(v *checker.Variation) string {
 }
 
 // ShortfallText says how far a search behind a default got, as in "3 clients with each fault alone".
-func ShortfallText(s checker.Shortfall) string {
+func ShortfallText(s checker.Shortfall) string { return s.With + ShortfallExtent(s) }
+
+// ShortfallExtent is the end of [ShortfallText], which several searches can share.
+func ShortfallExtent(s checker.Shortfall) string {
+	const unfinished = " (no harm was found, but the search finished only "
 	switch {
 	case s.Error != "":
-		return s.With + " only up to a run-time error (" + s.Error + ")"
+		return " only up to a run-time error (" + s.Error + ")"
 	case s.EachAlone:
-		return s.With + " with each fault alone"
+		return " with each fault alone"
 	case len(s.Clear) == 0:
-		return s.With + " only in part"
+		return " only in part"
 	case slices.Equal(s.Clear, []string{"none"}):
-		return s.With + " without a fault, and otherwise in part"
+		return unfinished + "without faults)"
 	}
-	return s.With + " with --faults " + phrase.Or(s.Clear) + ", and otherwise in part"
+	return unfinished + "with --faults " + phrase.Or(s.Clear) + ")"
 }

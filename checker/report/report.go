@@ -87,8 +87,6 @@ type Report struct {
 	Omissions []string
 	// OnlyIf is a clause without which the faults of an UNSAFE cannot cause it, or is empty.
 	OnlyIf string
-	// OnlyIfGist is the clause that a brief table has in its place, or is empty.
-	OnlyIfGist string
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two
 	// clients ever compete for the lock". It is empty for a meaningful verdict.
 	Vacuous string
@@ -120,6 +118,10 @@ type Report struct {
 	// ExplainCommand and ThresholdCommand are the arguments with which those commands take up advice
 	// that is undecided. They are empty if there is no advice.
 	ExplainCommand, ThresholdCommand string
+	// SettingsCommand has the arguments of "lockcheck threshold" if the check has missed a requirement.
+	SettingsCommand string
+	// UntimedFlags says how to repeat the check without its durations.
+	UntimedFlags string
 	// Exposure says what other faults would do, and what a repair leaves. It may be nil.
 	Exposure *Exposure
 	// Renewal is the lease of a check that uses durations, or nil.

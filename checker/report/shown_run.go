@@ -34,7 +34,7 @@ func (r *Report) withRun(run shownRun) *Report {
 		Config: r.Config, Clients: r.Clients, ExactSize: r.ExactSize, Origins: r.Origins, Sources: r.Sources,
 		Ambiguity: r.Ambiguity, Skipped: r.Skipped, Renewal: r.Renewal, Job: r.Job,
 		ExampleLease: r.ExampleLease, NeedsFencedReads: r.NeedsFencedReads,
-		ExplainCommand: r.ExplainCommand, ThresholdCommand: r.ThresholdCommand,
+		ExplainCommand: r.ExplainCommand, ThresholdCommand: r.ThresholdCommand, SettingsCommand: r.SettingsCommand, UntimedFlags: r.UntimedFlags,
 
 		// The search, and what qualifies its verdict.
 		Origin: r.Origin, Run: r.Run, Walks: r.Walks, Requirements: r.Requirements,

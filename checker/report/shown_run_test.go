@@ -61,7 +61,7 @@ func emptyFields(r *Report) (names []string) {
 // A new field of Report fails this test until it is kept by a constructor or listed here.
 func TestAnotherRunGetsNothingThatDescribesTheFirst(t *testing.T) {
 	const (
-		aboutTheRun  = "Branches Chosen Counterfactual Downtime Faultless FaultlessUndecided FewerFaults NeededFaults OnlyIf OnlyIfGist Tie"
+		aboutTheRun  = "Branches Chosen Counterfactual Downtime Faultless FaultlessUndecided FewerFaults NeededFaults OnlyIf Tie"
 		aboutTheHarm = "AllShortest Background Bounded Diagnosis Exposure FaultlessRun FurtherFlaws Margin Next Notes Remedies Single Work"
 	)
 	r := filledReport()

@@ -115,6 +115,7 @@ type FaultLimit struct {
 	LastSafe, FirstUnsafe string
 	Undecided             bool   // a search ended early
 	Sampled               bool   // the verdict is not known to be monotone, so it may differ at untried values
+	NeedsNoLatency        bool   // it has no limit only because the user gave less latency than any network has
 	Command               string // the arguments of "lockcheck check" for one such fault, or empty
 	Claims                LimitClaims
 }

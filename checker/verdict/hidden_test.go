@@ -62,7 +62,7 @@ func TestSearchThatRunsOutFallsBackOnFewerClients(t *testing.T) {
 	const whole = "own, reads@100000, reads/none@100000"
 	// A script calls any other number of clients "third client", also a smaller one.
 	const smaller = ", reads/third client/data@100000"
-	const ranOut = "SAFE HHH; a job with fenced reads without a fault, and otherwise in part"
+	const ranOut = "SAFE HHH; a job with fenced reads (no harm was found, but the search finished only without faults)"
 	with := func(reads, fewer string) script {
 		return script{"own": "HHH", "reads": reads, "reads/none": "H--", "reads/third client/data": fewer, "4": "HHH"}
 	}

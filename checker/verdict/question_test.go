@@ -98,7 +98,7 @@ func TestDefaultThatRunsOutFallsBackOnFewFaults(t *testing.T) {
 		{"one fault is enough", tries, alone("V", "H"), pause + ", reads/pause@100000", "UNSAFE V???"},
 		{"also after another has run out", tries, alone("? states", "V"), all + ", reads/crash@100000", "UNSAFE V???"},
 		{"each is clear", tries, alone("H", "H"), all, "SAFE HHH; a job with fenced reads with each fault alone"},
-		{"one runs out", tries, alone("H", "? states"), all, "SAFE HHH; a job with fenced reads with --faults none or pause, and otherwise in part"},
+		{"one runs out", tries, alone("H", "? states"), all, "SAFE HHH; a job with fenced reads (no harm was found, but the search finished only with --faults none or pause)"},
 		{"a signal", tries, alone("? interrupt", "H"), pause, "INCOMPLETE ??? interrupt"},
 	})
 }
@@ -117,9 +117,9 @@ func TestLossThatThreeClientsSufferWithoutTimingIsFollowedInTime(t *testing.T) {
 		}
 	}
 	plantest.CheckRules(t, []plantest.Rule{
-		{"no loss", tries, loses("H"), ranOut, "SAFE HH; 3 clients without a fault, and otherwise in part"},
+		{"no loss", tries, loses("H"), ranOut, "SAFE HH; 3 clients (no harm was found, but the search finished only without faults)"},
 		{"also in time", tries, loses("V|V"), suspects + ", third client/data", "UNSAFE V?"},
-		{"not in time", tries, loses("V|H"), suspects, "SAFE HH; 3 clients without a fault, and otherwise in part"},
+		{"not in time", tries, loses("V|H"), suspects, "SAFE HH; 3 clients (no harm was found, but the search finished only without faults)"},
 		{"undecided in time", tries, loses("V|? states"), suspects + ", third client/data/none, third client/data/crash=1", "INCOMPLETE ?? undecided"},
 	})
 }

@@ -92,7 +92,8 @@
         params: {stops: "true"}
   failover:
     model: expire
-    assumes: a session ends within tickTime, or a twentieth of maxSessionTimeout, after it expires
+    # By default maxSessionTimeout is twenty ticks, so the lag allows for the longer tick that a larger one suggests.
+    assumes: sessions expire at most one tickTime late
     durations: {lease: *granted, renew: RENEW, lag: "max(TICK, MAX_SESSION_TIMEOUT/20)"}
   renewed-by: an election or restart of ZooKeeper
   causes:
@@ -141,6 +142,7 @@
       from: DETECTION
       option: health-check
       advice: The health check of the holder's machine can end the session, whatever its TTL. Create the session without checks, and give --health-check off.
+      removed-by: {health-check: "off"}
     - kinds: [fail, lost-response]
       from: *patience
       option: MonitorRetries

@@ -182,7 +182,7 @@ func (b *Batch) retain(r *report.Report, j *job, record *verdict.Record) (*repor
 	abridged.Omissions = r.Omissions
 	abridged.Job = r.Job
 	abridged.ExampleLease = r.ExampleLease
-	abridged.OnlyIf, abridged.OnlyIfGist = r.OnlyIf, r.OnlyIfGist
+	abridged.OnlyIf = r.OnlyIf
 	return abridged, func() *report.Report {
 		// Both calls succeeded before, and a target reads its files only once.
 		p, err := b.plan(j)

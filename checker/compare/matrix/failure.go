@@ -70,11 +70,15 @@ func losesData(cell *report.Compared) bool {
 	return slices.ContainsFunc(cell.Differences, func(d report.Difference) bool { return words.LosesData(d.Name) })
 }
 
+// someCells counts cells without their total, because a format may hide a row in which nothing happens.
 func someCells(some, all int) string {
-	if all == 1 {
+	switch {
+	case all == 1:
 		return "the only cell"
+	case some == 1:
+		return "1 cell"
 	}
-	return fmt.Sprintf("%d of %d cells", some, all)
+	return fmt.Sprintf("%d cells", some)
 }
 
 // whyOpen says why a cell neither passes nor fails.

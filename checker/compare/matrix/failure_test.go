@@ -15,7 +15,7 @@ func TestTableWithoutAnExpectationFollowsItsResult(t *testing.T) {
 		differ, open     int
 		line             string
 	}{
-		{"ttl", "", request.Request{Faults: "none,pause"}, 1, 0, "FAILED: data can be lost in 1 of 2 cells." + accept},
+		{"ttl", "", request.Request{Faults: "none,pause"}, 1, 0, "FAILED: data can be lost in 1 cell." + accept},
 		{"ttl", report.AnyResult, request.Request{Faults: "pause"}, 0, 0, ""},
 		{"ttl-fencing", "", request.Request{Faults: "duplicate"}, 0, 0, ""}, // it only repeats a write
 		{"cron-lock", "", request.Request{Faults: "none"}, 1, 0, "FAILED: a lock is UNSAFE in the only cell." + accept},
@@ -46,7 +46,7 @@ func TestRunTimeErrorIsNotCalledLostData(t *testing.T) {
 		comparison.Checks[i].Wanted.NoDataLoss = true
 		comparison.Checks[i].Judge()
 	}
-	if got := failureLine(comparison); got != "FAILED: a model has a run-time error in 1 of 2 cells." {
+	if got := failureLine(comparison); got != "FAILED: a model has a run-time error in 1 cell." {
 		t.Error(got)
 	}
 }

@@ -270,8 +270,8 @@ func (c check) absentWithZero(flag string) string {
 		return "slow step outside the job"
 	}
 	return map[string]string{
-		"work": "work time", "shutdown": "shutdown delay", "buffer": "buffering", "poll": "late keep-alive",
-		"min-session-timeout": "minimum session", "lock-at-least-for": "minimum hold",
+		"work": "work time", "shutdown": "shutdown delay", "buffer": "buffering", "poll": "delay in sending keep-alives",
+		"min-session-timeout": "server minimum for session timeouts", "lock-at-least-for": "minimum hold",
 		c.FlagOf("drift"): "clock drift", c.FlagOf("travel"): "latency",
 	}[flag]
 }

@@ -38,7 +38,7 @@ type Fault struct {
 // WithSize names one fault of a length or size: "a client pause of 20s".
 func (f Fault) WithSize(size string) string {
 	if f.Kind == "freeze" {
-		return "a VM that is suspended for " + size
+		return "a VM suspended for " + size
 	}
 	return f.Short + " of " + size
 }

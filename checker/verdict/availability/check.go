@@ -257,7 +257,12 @@ func completeLoopReport(c *plan.Plan, r *report.Report) {
 		return
 	}
 	r.Notes = append(r.Notes, outageAdvice(r.Requirements, TuningOf(c.Entry.Name).Instead.Advice)...)
-	r.Notes = append(r.Notes, "to search for settings that meet the requirements: lockcheck threshold "+c.ThresholdCommand())
+
+	// An answer lays the command out so that it can be pasted. Other formats have only the note.
+	r.SettingsCommand = c.ThresholdCommand()
+	note := "to search for settings that meet the requirements: lockcheck threshold " + r.SettingsCommand
+	r.Notes = append(r.Notes, note)
+	r.Background = append(r.Background, note)
 }
 
 // ignoredByLoops returns caveats for the check's latency and clock drift, which no loop model has.

@@ -71,6 +71,8 @@ type cause struct {
 	Option, Advice string // see report.OutageRemedy
 	// Sets holds the options that a recommendation for one of the kinds turns on.
 	Sets map[string]string
+	// RemovedBy holds the parameters that Advice gives, if it names any.
+	RemovedBy map[string]string `yaml:"removed-by"`
 }
 
 // Tuning says what a recommendation may change besides the lease. Its names are flags of the

@@ -65,6 +65,14 @@ func (p *Product) Remedy(kind string, length time.Duration) (report.OutageRemedy
 	return report.OutageRemedy{}, false
 }
 
+// RemedyParams returns the parameters with which a check follows [Product.Remedy], or nil if that names none.
+func (p *Product) RemedyParams(kind string, length time.Duration) map[string]string {
+	if all := p.causes(kind, length); len(all) > 0 {
+		return all[0].RemovedBy
+	}
+	return nil
+}
+
 // Needs returns the options to turn on for some kinds of outage. Without them even the shortest
 // such outage costs the lock, so a longer lease would not help.
 func (p *Product) Needs(kinds []report.OutageKind) (options map[string]string) {

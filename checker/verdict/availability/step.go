@@ -93,7 +93,7 @@ func stepAssumptions(a *report.Availability) []string {
 	case a.AssumesNoStepBack:
 		return []string{"no clock steps back during a takeover (--clock-jump)"}
 	case a.OutvotesStepBack:
-		return []string{"every node is up during a takeover; otherwise a step back can delay it"}
+		return []string{"every node is up during a takeover; otherwise a clock that is set back can delay it"}
 	}
 	return nil
 }

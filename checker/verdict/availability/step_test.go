@@ -92,7 +92,7 @@ func TestTakeoverStatesItsConditions(t *testing.T) {
 		{report.Availability{AssumesNoStepBack: true}, "[" + waiter + " " + storeUp + " no clock steps back during a takeover]",
 			"[no clock steps back during a takeover (--clock-jump)]"},
 		{report.Availability{OutvotesStepBack: true}, "[" + waiter + " " + storeUp + " every node is up during a takeover]",
-			"[every node is up during a takeover; otherwise a step back can delay it]"},
+			"[every node is up during a takeover; otherwise a clock that is set back can delay it]"},
 	} {
 		var texts []string
 		for _, condition := range takeoverConditions(&c.figures) {

@@ -11,6 +11,9 @@ import (
 	"lockcheck/checker/plan/caveat"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
+	"lockcheck/checker/verdict/pretested"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
@@ -18,7 +21,8 @@ import (
 // Request describes the model and the request. Its Result is nil.
 func Request(p *plan.Plan) *report.Report {
 	r := caveat.Scope(&p.Config, p.Symmetry)
-	r.Tool, r.Model.SHA256, r.Origins, r.Skipped = plan.Tool, p.ModelChecksum(), p.Request.Origins, p.Skipped
+	r.Tool, r.Model.SHA256, r.Origins, r.Skipped = plan.Tool, p.ModelChecksum(), p.Request.Origins, skippedBy(p)
+	r.UntimedFlags = request.UntimedFlags(&p.Request)
 	r.Sources, r.IgnoredTimers = p.Request.Sources, p.Target.IgnoresOwnTimers(&p.Request)
 	r.Roles, r.Phase = storageRoles(p), roles.Variable(p.Model, "phase")
 	r.NameRejection = rulesThatNameRejection(p.Model)
@@ -138,4 +142,16 @@ func describeLeadsTo(p *plan.Plan, r *report.Report) {
 		says := fmt.Sprintf("%s leads to %s", syntax.PrintExpr(c.Trigger.Expr), syntax.PrintExpr(c.Goal.Expr))
 		r.Meanings[c.Name] = report.Meaning{Says: cmp.Or(c.Trigger.Ann.Means, says), Broken: c.Trigger.Ann.Violation}
 	}
+}
+
+// skippedBy returns the properties that a check leaves out, each with the flags that check it. A pretested
+// lock gets its search for a stuck lock at any other size, and so can keep its durations.
+func skippedBy(p *plan.Plan) []report.Skipped {
+	i := slices.IndexFunc(p.Skipped, func(s report.Skipped) bool { return s.Name == words.Recoverable && s.Flags != "" })
+	if i < 0 || !p.Request.Timed || !pretested.Covers(p) {
+		return p.Skipped
+	}
+	skipped := slices.Clone(p.Skipped)
+	skipped[i].Flags = "--clients 3"
+	return skipped
 }

@@ -60,8 +60,7 @@ func (b reportBuilder) build(ctx context.Context) {
 	}
 	b.noteRemark()
 	b.notePrevention()
-	need := b.onlyIf()
-	r.OnlyIf, r.OnlyIfGist = need.Text, need.Brief
+	r.OnlyIf = b.onlyIf().Text
 }
 
 // onlyIf returns what the catalogue says that the check's faults need in order to lose data. It may be zero.

@@ -227,3 +227,19 @@ func TestCoveredResultClaimsNeitherSearch(t *testing.T) {
 		t.Errorf("got %v, with the shortfalls %v; a stuck lock was sought: %t", res.Verdict, res.Shortfalls, res.SoughtStuckLock)
 	}
 }
+
+func TestHintForAStuckLockCanBeFollowed(t *testing.T) {
+	for want, req := range map[string]request.Request{
+		"--clients 3":                      {Pause: "1s", Timed: true},
+		"--timing any in place of --pause": {Pause: "1s", Timed: true, Properties: []string{"no-stale-write"}},
+	} {
+		p := plantest.Must(verdict.Plan(plantest.Must(plan.Library("zkqueue-fencing")), req))
+		got := ""
+		for _, skipped := range plantest.Must(plantest.Check(t.Context(), p)).Skipped {
+			got += skipped.Flags
+		}
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -46,7 +46,7 @@ func TestLongResultHasEachConditionOfItsJSON(t *testing.T) {
 func TestLongTableHasWhatTheBriefOneShortens(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	for command, texts := range map[string][]string{
-		"compare ttl redlock --faults restart,partition": {"appendonly yes and appendfsync always", "have no such timeout", "--hold overruns"},
+		"compare ttl redlock --faults restart,partition": {"appendonly yes and appendfsync always", "which node-redlock does not", "--hold overruns"},
 		"compare redis etcd --job-time 20s --pause 8s --max-failover 70s": {
 			"renews every lease, the dead holder's too", "the interval at which your application retries", "when the holder dies",
 		},

@@ -26,11 +26,11 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		has, lacks []string
 	}
 	rows := []row{
-		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings than yours", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
+		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings.", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
 		{
 			command: "compare redis redlock etcd zookeeper --max-failover 60s" + figures, exit: cli.ExitUnsafe,
 			has: []string{
-				"All four can meet your requirements, but redlock and etcd need other settings than our examples.",
+				"All four can meet your requirements, but redlock and etcd need other settings.",
 				"redis redlock etcd zookeeper lease (* our example) 30s* 8s* 60s* 40s*",
 				"pause of 8s, job of 20s SAFE <10s UNSAFE SAFE <40s SAFE <24.5s",
 				"takeover within 60s OK 30s OK 8s LATE 60.5s OK 42s",
@@ -75,7 +75,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: "check redis --ttl 40s --faults pause=2" + figures, has: []string{"one more pause can overwrite data --faults pause=3"}},
 		{command: "threshold redis --ttl 30s", has: []string{"THRESHOLD the job and a client pause together must take under 30s"}},
 		{command: "threshold k8s", has: []string{"THRESHOLD your lock is safe from a client pause under 13s if the leader stops at once"}},
-		{command: "check k8s --pause 12.9s", has: []string{"SAFE for one client pause of up to 12.9s, if the leader stops within 100ms"}},
+		{command: "check k8s --pause 12.9s", has: []string{"SAFE for one client pause of up to 12.9s, if the leader stops in under 100ms"}},
 		{command: "check k8s --pause 5s --shutdown 1s", lacks: []string{"the leader stops"}},
 		{command: "threshold etcd --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--ttl 49s (now 60s)"}},
 		{command: "threshold redis --ttl 90s --max-failover 60s" + figures, exit: cli.ExitUnsafe, has: []string{"--PX 50000 (now 90000)"}},

@@ -53,7 +53,7 @@ func TestSentencesAreAboutTheResultShown(t *testing.T) {
 		{args: "row-lease --unlock unchecked", has: `Give each grant a new locked_by`, lacks: `Give each grant.*Give each grant`},
 		{args: "etcd-go --clock-jump 1m --max-failover 61s", has: `SAFE holds for a job of any length`, lacks: `may take even`},
 		{args: "lock-file --faults crash", has: `Left out suspended VMs`, lacks: `the model lacks`},
-		{args: "redis --ttl 20s --work 0s --pause 1s --brief=false", has: `a VM that is suspended for 20s`},
+		{args: "redis --ttl 20s --work 0s --pause 1s --brief=false", has: `a VM suspended for 20s`},
 		{args: "redlock --brief=false", has: `UNSAFE`, lacks: `repairs were checked`},
 		{args: "zkqueue-herd --fencing", has: `UNSAFE`, lacks: `when nothing fails`},
 	})

@@ -210,11 +210,9 @@ func TestCoreTable(t *testing.T) {
 	if wide := regexp.MustCompile(`.{81}`).FindString(table); wide != "" || strings.Count(table, "what happens") != 1 {
 		t.Errorf("the table does not fit 80 columns: %s", wide)
 	}
-	for fault, want := range map[string]string{"crash": "write ends within", "loss": "until the session expires"} {
-		notes := terminalForm.notesOf(table, fault, columns, slices.Index(columns, "zkqueue"))
-		if len(notes) != 1 || !strings.Contains(notes[0], want) {
-			t.Errorf("zkqueue under %s has the notes %q", fault, notes)
-		}
+	notes := terminalForm.notesOf(table, "crash", columns, slices.Index(columns, "zkqueue"))
+	if len(notes) != 1 || !strings.Contains(notes[0], "write ends within") {
+		t.Errorf("zkqueue under a crash has the notes %q", notes)
 	}
 	for _, word := range []string{"UNSAFE", "SAFE", "repeats", "granted twice", "n/a"} {
 		if n := strings.Count(table, "\n"+word+"  "); n != 1 {

@@ -103,7 +103,7 @@ func TestTimedGateDoesNotDisownItsSearchForAStuckLock(t *testing.T) {
 	for _, flags := range []string{"--pause 2s", "--faults none"} {
 		got := clitest.Run(t, append([]string{"compare", clitest.HeartbeatFile, "--no-cache", "--expect", "safe"}, strings.Fields(flags)...)...)
 		text := strings.Join(strings.Fields(got.Out), " ")
-		if got.Exit != cli.ExitOK || strings.Contains(text, "can get stuck for good; that needs --timing any") {
+		if got.Exit != cli.ExitOK || strings.Contains(text, "can get stuck for good; that needs") {
 			t.Errorf("%s: %+v", flags, got)
 		}
 	}

@@ -536,8 +536,12 @@ func searchedText(f form, r *report.Report) string {
 	if r.Config.Rounds != "" {
 		text += ", with at most " + r.Config.Rounds + " acquisitions each"
 	}
-	for _, shortfall := range r.Result.Shortfalls {
-		text += "; " + report.ShortfallText(shortfall)
+	for _, alike := range groupBy(r.Result.Shortfalls, report.ShortfallExtent) {
+		var searches []string
+		for _, shortfall := range alike {
+			searches = append(searches, shortfall.With)
+		}
+		text += "; " + strings.Join(searches, ", and ") + report.ShortfallExtent(alike[0])
 	}
 	return text
 }

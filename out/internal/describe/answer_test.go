@@ -257,3 +257,23 @@ func (t *Threshold) Facts() (all Facts) {
 	}
 	return all
 }
+
+func TestLimitForAGivenJobIsNotSaidToHoldForAnyJob(t *testing.T) {
+	r := ttlReport()
+	r.Renewal = &report.Renewal{Lease: "30s", Every: "15s"}
+	r.Work = &report.FaultLimit{Flag: "job-time", LastSafe: "24h"}
+	r.Margin = &report.Margin{Fault: "pause", LastSafe: "14s", Below: "15s", FirstUnsafe: "15s", Budget: new(1), WorkFlag: "job-time", WorkTime: "4m", WorkSteps: 1}
+	if got := whole(AnswerOf(r)); !strings.Contains(got, "if the work takes 4m") || strings.Contains(got, "any length") {
+		t.Error(got)
+	}
+}
+
+func TestSearchForSettingsIsACommand(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Command = "ttl --outage 5s"
+	r.SettingsCommand = r.Command
+	isSearch := func(f Fact) bool { return f.IsCommand() && f.Texts[0] == "lockcheck threshold ttl --outage 5s" }
+	if got := nextSteps(r); len(filter(got, isSearch)) != 1 {
+		t.Errorf("got %v", got)
+	}
+}

@@ -35,7 +35,7 @@ func choiceFacts(f form, m *report.Matrix) Facts {
 		With("Assumes", choiceAssumptions(f, &evidence)...).
 		withUntested(remarks.gaps.Sentences()...).
 		With("Note", slices.Concat(verdictLimits(f, m), remarks.others.Sentences(), scopeNotes(m))...).
-		With("Checked", clauseList(choiceScope(m, &evidence), jobsOfAnyLength(m), unsoughtStuckLocks(m))).
+		With("Checked", clauseList(choiceScope(m, &evidence), jobsOfAnyLength(f, m), unsoughtStuckLocks(m))).
 		With("Left out", prose.OneLine(f.leftOut(uncheckedFaults(m)))).
 		WithCommands("See all", otherFaultsCommand(m)).
 		WithCommands("See why", choiceSeeWhy(m))

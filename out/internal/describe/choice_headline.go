@@ -139,17 +139,9 @@ func failureOf(lock report.Candidate) string {
 	return phrase.And(harms)
 }
 
-// needOtherSettings says of some locks whose settings fall short: ours, or the user's.
+// needOtherSettings says that the settings of some locks fall short. The row for the lease says whose they are.
 func needOtherSettings(locks []report.Candidate) string {
-	var clauses []string
-	for _, group := range groupBy(locks, hasOurLease) {
-		than := "yours"
-		if hasOurLease(group[0]) {
-			than = prose.Verb(len(group), "our example", "our examples")
-		}
-		clauses = append(clauses, namesOfLocks(group)+prose.Verb(len(group), " needs", " need")+" other settings than "+than)
-	}
-	return strings.Join(clauses, ", and ")
+	return namesOfLocks(locks) + prose.Verb(len(locks), " needs", " need") + " other settings"
 }
 
 // ourLeases says which failing locks might pass with the user's lease, which is unknown, or returns "".

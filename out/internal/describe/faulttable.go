@@ -273,13 +273,16 @@ func immunityNotes(r *report.Report) (facts Facts) {
 // untestedByTable names a harm that a [faultTable] did not look for, or returns "". Timed searches
 // cannot decide liveness, so a timed table omits it even if the check itself was untimed and has it.
 func untestedByTable(r *report.Report) string {
+	needsUntimed := "; that needs " + cmp.Or(r.UntimedFlags, "--timing any")
 	for _, q := range r.Result.Properties {
 		if r.Exposure.Timed && q.Kind == "liveness" {
-			return "whether " + wording(r, q.Name).Fails + "; that needs --timing any"
+			return "whether " + wording(r, q.Name).Fails + needsUntimed
 		}
 	}
-	if r.Result.SoughtStuckLock { // but only under the check's own faults
-		return "whether " + wording(r, words.Recoverable).Fails + "; that needs --timing any"
+
+	// A timed check's own search for a stuck lock covers only its own faults.
+	if r.Result.SoughtStuckLock || r.Config.Timing == "bounded" && stuckLockFlags(r) != "" {
+		return "whether " + wording(r, words.Recoverable).Fails + needsUntimed
 	}
 	return skipped(r)
 }

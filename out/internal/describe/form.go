@@ -38,11 +38,19 @@ func (f form) statement(c report.Condition) string {
 	return c.String()
 }
 
-// inTable is [form.statement] for a table, whose brief form leaves the advice to the long one. That on an
-// exemption stays, because it may name a fault that was left out.
+// inTable is [form.statement] for a table, whose brief form leaves the advice to the long one. That on a
+// server's version stays: the version exempts only the server, and the advice names the client's fault that was left out.
 func (f form) inTable(c report.Condition) string {
-	if f == brief && !c.ExemptsFault {
+	if f == brief && !c.NamesVersion {
 		return f.clause(c)
 	}
 	return f.statement(c)
+}
+
+// noHarm begins the meaning of SAFE in a legend.
+func (f form) noHarm() string {
+	if f == brief {
+		return "no harm in the model"
+	}
+	return "in the model, no order of events does harm"
 }

@@ -39,7 +39,7 @@ func TestTimeToStopStandsOnce(t *testing.T) {
 	margin := &report.Margin{Fault: "pause", LastSafe: "12.9s", Below: "13s", FirstUnsafe: "13s", Budget: new(1), WorkFlag: "shutdown", WorkTime: "0s"}
 	for _, r.Margin = range []*report.Margin{nil, margin} {
 		got := whole(AnswerOf(r))
-		if strings.Count(got, "100ms") != 1 || strings.Count(got, "--shutdown") != 1 || !strings.Contains(got, "Assumes: no clock drift (--drift)\n") {
+		if strings.Count(got, "100ms") != 1 || !strings.Contains(got, "in under 100ms") || strings.Count(got, "--shutdown") != 1 || !strings.Contains(got, "Assumes: no clock drift (--drift)\n") {
 			t.Errorf("with the margin %v:\n%s", r.Margin, got)
 		}
 	}
@@ -170,6 +170,17 @@ func TestChoiceExplainsTheWordsOfItsRequirements(t *testing.T) {
 	}
 	if want := []string{"SAFE", "OK", "LATE", "unknown"}; !slices.Equal(explained, want) {
 		t.Errorf("the legend has %q, want %q", explained, want)
+	}
+}
+
+func TestBriefTableOmitsWhatOnlyQualifiesAnUnsafe(t *testing.T) {
+	row := withReport(lock("a", "Uss"), "pause", &report.Report{OnlyIf: "it lasts"})
+	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}
+	if table := BriefTableOf(m); table.Notes != nil || !table.IsAbridged {
+		t.Errorf("got %t and %q", table.IsAbridged, table.Notes)
+	}
+	if got := TableOf(m).Notes; !slices.Equal(got, []string{"only if it lasts"}) {
+		t.Errorf("the long form has %q", got)
 	}
 }
 

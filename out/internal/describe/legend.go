@@ -12,11 +12,14 @@ import (
 // A Term is a word in the cells of a table, with its meaning as a clause.
 type Term struct{ Word, Meaning string }
 
-const notChecked = "not checked"
+const (
+	notChecked       = "not checked"
+	ifConditionsHold = " if the conditions hold"
+)
 
 // fixedTerms are the words that mean the same for every lock, in the order of a legend.
 var fixedTerms = []Term{
-	{"SAFE", "in the model, no order of events does harm if the conditions hold"},
+	{"SAFE", long.noHarm() + ifConditionsHold},
 	{"SAFE*", "SAFE, but the lock's settings weaken the fault"},
 	{"partial*", "SAFE for those of the row's faults that were tested"},
 	{"untested*", "the fault never occurred, or the model lacks a part of the question"},
@@ -55,6 +58,9 @@ func (t *Table) legend() (terms []Term) {
 	others := append(filter(fixedTerms, func(term Term) bool { return used[term.Word] }), readingUnchecked...)
 	terms = slices.Concat(joinMeanings(severe), joinMeanings(lesser), joinMeanings(others))
 	for i := range terms {
+		if terms[i].Word == "SAFE" {
+			terms[i].Meaning = t.form.noHarm() + ifConditionsHold
+		}
 		terms[i].Meaning = prose.OneLine(terms[i].Meaning)
 	}
 	return terms

@@ -19,9 +19,18 @@ func nextSteps(r *report.Report) (facts Facts) {
 	case r.Vacuous != "":
 		return facts.With("Next", "allow more clients, faults or time, so that the race is possible")
 	case res.Verdict == checker.Unsafe:
-		return facts.WithCommands("Draw", drawCommand(r))
+		return settingsSearch(r).WithCommands("Draw", drawCommand(r))
 	}
 	return nil
+}
+
+// settingsSearch names the command that looks for settings, if a check has missed a requirement.
+func settingsSearch(r *report.Report) (facts Facts) {
+	if r.SettingsCommand == "" {
+		return nil
+	}
+	facts = facts.With("Next", "search for settings that meet the requirements")
+	return facts.WithCommands("Search", "lockcheck threshold "+Spell(r, r.SettingsCommand))
 }
 
 // takeoverFacts names the command that answers the other question of a user who asks about a crash.

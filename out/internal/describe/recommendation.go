@@ -24,6 +24,14 @@ func recommendationFacts(t *report.Tolerances) (facts Facts) {
 		label = "Suggested"
 	}
 
+	isInHeadline := headlineAnswersRequirements(t)
+	unlessInHeadline := func(answer string) string {
+		if isInHeadline {
+			return ""
+		}
+		return answer
+	}
+
 	// The cases in which there are no settings to recommend.
 	noSettings := r.Options == ""
 	switch {
@@ -33,19 +41,23 @@ func recommendationFacts(t *report.Tolerances) (facts Facts) {
 		return facts.With(label, keepText(t))
 	case noSettings && r.Varied == nil: // there was nothing to try
 		return facts.With(label, "Nothing, because "+r.Obstacle+".")
+	case noSettings && isInHeadline:
+		return facts.With(label, "Nothing, because "+r.Obstacle+".", r.Remedy.Advice, varied(r))
 	case noSettings:
 		return facts.With(label, "No setting meets "+requirements(r)+": "+r.Obstacle+".", r.Remedy.Advice, varied(r))
 	case r.Conflict:
-		return facts.With("Conflict", conflictText(r), r.Remedy.Advice, varied(r))
+		conflict := joined(unlessInHeadline("No setting meets "+requirements(r)+"."), fastestTakeover(r))
+		return facts.With("Conflict", conflict, r.Remedy.Advice, varied(r))
 	}
 
 	switch {
 	case r.Keep:
 		facts = facts.With(label, keepText(t)).With("Also", partitionText(r))
 	case r.Trade:
-		facts = facts.With("Trade", settingLines(tradeText(r), r.Settings, partitionText(r))...)
+		opening := joined(unlessInHeadline(prose.Sentence(tradeCost(r))), tradeText(r))
+		facts = facts.With("Trade", settingLines(opening, r.Settings, partitionText(r))...)
 	default:
-		opening := "For " + requirements(r) + ", use:"
+		opening := unlessInHeadline("For " + requirements(r) + ", use:")
 		closing := joined(partitionText(r), "No safety figure gets worse.")
 		facts = facts.With(label, settingLines(opening, r.Settings, closing)...)
 	}
@@ -170,15 +182,15 @@ func tradeCost(r *report.Recommendation) string {
 func tradeText(r *report.Recommendation) string {
 	var qualities []string
 	if hasRoomForTakeover(r.Availability, r.MaxFailover) {
-		qualities = append(qualities, "leaves it some room")
+		qualities = append(qualities, "leaves the takeover some room")
 	}
 	if asksToSurvive(r) {
 		others := *r
-		others.MaxFailover = "" // the first sentence has named it
+		others.MaxFailover = "" // [tradeCost] has named it
 		qualities = append(qualities, "also meets "+requirements(&others))
 	}
 
-	text := prose.Sentence(tradeCost(r)) + " The smallest change"
+	text := "The smallest change"
 	if qualities != nil {
 		text += " that " + strings.Join(qualities, " and ")
 	}
@@ -244,20 +256,20 @@ func partitionText(r *report.Recommendation) string {
 	return fmt.Sprintf("They are safe in a partition, with %d%% to spare.", report.HeadroomPercent)
 }
 
-// conflictText says that no settings give the required takeover time, and how close they come.
-func conflictText(r *report.Recommendation) string {
+// fastestTakeover says how close any setting comes to a required takeover time that none gives.
+func fastestTakeover(r *report.Recommendation) string {
 	var conditions []string
 	if asksToSurvive(r) {
-		conditions = append(conditions, "meets the rest")
+		conditions = append(conditions, "meets your other requirements")
 	}
 	if r.Partition {
 		conditions = append(conditions, "is safe in a partition")
 	}
-	fastest := "the fastest"
+	fastest := "the fastest setting"
 	if conditions != nil {
 		fastest += " that " + series(conditions, " and ")
 	}
-	return "No setting meets " + requirements(r) + ". With " + fastest + ", a takeover can need " + r.Availability.Longest + "."
+	return "With " + fastest + ", a takeover can need " + r.Availability.Longest + "."
 }
 
 // varied says which options the search tried, so that the user knows what else to look at.
@@ -291,6 +303,9 @@ func settingLines(opening string, settings []report.OptionChange, closing ...str
 // "safe pause: under 45s (now 30s)".
 func figureChanges(r *report.Recommendation) (lines []string) {
 	figures := filter(r.Figures, func(f report.FigureChange) bool { return f.Worse || !omitsRequiredFault(r, f) })
+	if slices.Contains(r.NoLongerSurvived, "partition") { // the last line says that nothing is safe in one
+		figures = filter(figures, func(f report.FigureChange) bool { return !f.Partition })
+	}
 	if !r.Trade { // to judge a trade, the user needs every figure
 		figures = filter(figures, func(f report.FigureChange) bool {
 			unaskedOutage := f.Figure == "outage" && r.Outage == ""

@@ -61,29 +61,40 @@ func verdictLimits(f form, m *report.Matrix) (notes []string) {
 // unsoughtStuckLocks names the locks that have a SAFE cell without a search for a stuck lock, as a phrase that
 // follows "Checked". It may be empty.
 func unsoughtStuckLocks(m *report.Matrix) string {
-	isStuckLock := func(s report.Skipped) bool { return s.Name == words.Recoverable && s.Flags != "" }
-	skipsSearch := func(c report.MatrixCell) bool {
-		return c.Verdict == "safe" && c.Check != nil && c.Check.Report != nil && slices.ContainsFunc(c.Check.Report.Skipped, isStuckLock)
-	}
-
-	var locks []string
+	var locks Shared // by the flags that make the search
 	for _, row := range m.Rows {
-		if slices.ContainsFunc(row.Cells, skipsSearch) {
-			locks = appendNew(locks, row.Protocol)
+		for _, c := range row.Cells {
+			if c.Verdict == words.Safe && c.Check != nil && c.Check.Report != nil {
+				locks.Add(row.Protocol, stuckLockFlags(c.Check.Report))
+			}
 		}
 	}
-	if locks == nil {
-		return ""
+
+	var clauses []string
+	for _, flags := range locks.texts {
+		clauses = append(clauses, "not whether "+phrase.Or(locks.names[flags])+" can get stuck ("+flags+")")
 	}
-	return "not whether " + phrase.Or(locks) + " can get stuck (--timing any)"
+	return clauseList(clauses...)
+}
+
+// stuckLockFlags returns the flags with which a check would look for a stuck lock, or "" if it needs none.
+func stuckLockFlags(r *report.Report) string {
+	for _, s := range r.Skipped {
+		if s.Name == words.Recoverable {
+			return s.Flags
+		}
+	}
+	return ""
 }
 
 // jobsOfAnyLength names the locks whose job may take longer than the user has said, as a phrase that follows
-// "Checked". It may be empty.
-func jobsOfAnyLength(m *report.Matrix) string {
+// "Checked". It may be empty. The brief form omits a lock that is SAFE all the same.
+func jobsOfAnyLength(f form, m *report.Matrix) string {
+	isSafe := func(c report.MatrixCell) bool { return c.Verdict == words.Safe }
 	var locks []string
 	for _, row := range m.Rows {
-		if row.IgnoresJobTime {
+		isMoot := f == brief && every(row.Cells, isSafe)
+		if row.IgnoresJobTime && !isMoot {
 			locks = append(locks, row.Name())
 		}
 	}

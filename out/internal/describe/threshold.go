@@ -91,15 +91,36 @@ func presentFigures(f form, t *report.Tolerances, unsafeDrift []string) Part {
 		adviceForm = long
 	}
 
-	r := t.Recommendation
-	foundSettings := hasRequirements(t) && r.Options != "" && !r.Conflict
+	isOffered := offeredSettings(t) != nil
+	var part Part
 	switch {
-	case foundSettings && !r.Keep: // the effect of that change has given the present limits
+	case isOffered && t.Recommendation.Concession == nil: // the effect of that change has given the present limits
 		return Part{Lists: withItems(unsafe)}
 	case t.Unsafe: // it survives nothing
-		return Part{Sentences: takeoverSentences(adviceForm, t)}
+		part.Sentences = takeoverSentences(adviceForm, t)
+	default:
+		part.Lists = withItems(safeList(f, t), unsafe)
+		part.Sentences = downtimeSentences(adviceForm, t)
 	}
-	return Part{Lists: withItems(safeList(f, t), unsafe), Sentences: downtimeSentences(adviceForm, t)}
+	if isOffered && len(part.Sentences) > 0 {
+		part.Sentences = slices.Insert(part.Sentences, 0, "The following times are for the present settings, not the new ones.")
+	}
+	return part
+}
+
+// offeredSettings returns the new settings that a result shows above the figures of the present ones, or nil.
+// A reader takes what follows them to be about them, unless it says otherwise.
+func offeredSettings(t *report.Tolerances) []report.OptionChange {
+	switch r := t.Recommendation; {
+	case !hasRequirements(t) || r.Undecided:
+		return nil
+	case r.Concession != nil:
+		return r.Concession.Settings
+	case r.Conflict || r.Keep:
+		return nil
+	default:
+		return r.Settings
+	}
 }
 
 // VariedThresholdOf says where the verdict flips as one duration varies.

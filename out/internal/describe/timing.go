@@ -72,22 +72,33 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	} else if *m.Budget > 1 {
 		faults = prose.Plural(*m.Budget, name) + " under " + m.Below + " each are safe"
 	}
+	return prose.Sentence(withLease(renewal) + faults + workCondition(m, renewal))
+}
+
+// workCondition ends a [Tolerance] with the time of the work that it holds for, or returns "".
+func workCondition(m *report.Margin, renewal *report.Renewal) string {
 	// A lock that renews while it works does not need the warning that the work adds to the pause.
 	switch flag, value := "--"+m.WorkFlag, m.WorkTime; {
 	case flag == shutdownFlag && value == "0s":
-		faults += " " + stopsAtOnce
+		return " " + stopsAtOnce
 	case value == "" || renewal != nil && renewal.Every != "" && (value == "0s" || flag == "--work" || m.WorkSteps == 0):
+		return ""
 	case value == "0s":
 		if flag == "--work" { // that is for one step, and users know the time of the whole job
 			flag = "--job-time"
 		}
-		faults += " if the work takes no time (" + flag + ")"
+		return " if the work takes no time (" + flag + ")"
 	case m.WorkSteps > 1: // another division of the same total can have a lower limit
-		faults += fmt.Sprintf(" if each of the job's %d steps takes %s", m.WorkSteps, value)
+		return fmt.Sprintf(" if each of the job's %d steps takes %s", m.WorkSteps, value)
 	default:
-		faults += " if the work takes " + value
+		return " if the work takes " + value
 	}
-	return prose.Sentence(withLease(renewal) + faults)
+}
+
+// marginNamesJobTime reports whether the [MarginText] of a report holds only for the job's given time.
+func marginNamesJobTime(r *report.Report) bool {
+	m := r.Margin
+	return r.HasSafeLimit() && m.FirstUnsafe != "" && m.WorkFlag == "job-time" && workCondition(m, r.Renewal) != ""
 }
 
 // shutdownFlag is the time that a leader takes to stop its work, and stopsAtOnce the condition that it is 0s.
@@ -107,7 +118,7 @@ func ifLeaderStops(r *report.Report) string {
 	if r.HasOtherValues() { // which may leave it less time
 		return ", if the leader stops at once"
 	}
-	return ", if the leader stops within " + limit.FirstUnsafe
+	return ", if the leader stops in under " + limit.FirstUnsafe
 }
 
 // marginAssumesInstantStop reports whether the [MarginText] of a report ends in [stopsAtOnce].
@@ -189,6 +200,9 @@ func workTimeText(r *report.Report) string {
 	hasNoLimit := !r.Work.Undecided && r.Work.FirstUnsafe == "" && r.Work.Flag != "shutdown"
 	isRenewed := r.Renewal != nil && r.Renewal.Every != ""
 	if hasNoLimit && isRenewed {
+		if marginNamesJobTime(r) { // this would seem to deny that condition
+			return ""
+		}
 		return "This SAFE holds for a job of any length."
 	}
 	limit := workLimit(*r.Work, r.Job)

@@ -421,13 +421,14 @@ func obstacle(e *evaluator) (string, report.OutageRemedy) {
 		for _, kind := range e.kinds {
 			remedy, known := product.Remedy(string(kind), e.outage)
 			if known && e.loops.Outlasts(product, e.outage, kind) == sweep.Unsafe {
-				return "no durations keep the lock through the outage if " + kind.Clause(), remedy
+				return "no durations keep the lock through the outage if " + kind.Clause(), vetted(e, remedy, product.RemedyParams(string(kind), e.outage))
 			}
 		}
 		pause := e.lock.Request.Pause
-		remedy, known := product.Remedy("pause", subject.WithHeadroom(parseDuration(pause)))
+		length := subject.WithHeadroom(parseDuration(pause))
+		remedy, known := product.Remedy("pause", length)
 		if known && pause != "" {
-			return "no lease makes the pause safe", remedy
+			return "no lease makes the pause safe", vetted(e, remedy, product.RemedyParams("pause", length))
 		}
 	}
 

@@ -116,7 +116,7 @@ func (sel *selector) skipReason(q murphi.PropertyInfo, named []string) report.Sk
 	case q.Vacuous:
 		skip.Reason = "needs " + q.Needs
 	case sel.req.Timed && q.Rule.Prop == syntax.Liveness:
-		skip.Reason, skip.Flags = "not checked in bounded time", "--timing any"
+		skip.Reason, skip.Flags = "not checked in bounded time", request.UntimedFlags(sel.req)
 	case sel.req.Prove && q.Rule.Prop == syntax.Liveness:
 		skip.Reason, skip.Flags = "a proof covers safety only", "lockcheck check"
 	case request.AllProperties(sel.req) || slices.Contains(named, q.Name):
