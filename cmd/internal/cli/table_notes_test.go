@@ -138,14 +138,19 @@ func TestCellHasTheSameNotesEverywhere(t *testing.T) {
 				t.Fatalf("want a note:\n%s", reference)
 			}
 
+			longReference := run(alone) // it also says what the fault of an UNSAFE needs
 			var markdown string
 			for _, layout := range tableLayouts {
+				sameForm := longReference
+				if slices.Contains(layout.flags, "--brief") {
+					sameForm = reference
+				}
 				table := run(drawn.columns, layout.flags...)
 				if slices.Contains(layout.flags, "md") {
 					markdown = table
 				}
 				for _, fault := range drawn.faults {
-					want := terminalForm.notesOf(reference, fault, alone, 0)
+					want := terminalForm.notesOf(sameForm, fault, alone, 0)
 					if diff := cmp.Diff(want, layout.notesOf(table, fault, drawn.columns, 0)); diff != "" {
 						t.Errorf("%v, under %s (-alone +beside the others):\n%s", layout.flags, fault, diff)
 					}
