@@ -65,6 +65,7 @@ func TestOptionOfATakeoverGetsOneLine(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	got := clitest.Run(t, strings.Fields("compare postgres k8s --max-failover 60s --client-connection-check-interval 5s --pause 12s --job-time 4m")...)
 	statements, _, _ := strings.Cut(got.Err+got.Out, "See all")
+	_, statements, _ = strings.Cut(statements, "\nSettings") // the offer above may change the option
 	if n := strings.Count(wordsOf(statements), wordsOf("client connection check interval")); n != 1 || strings.Contains(statements, "no effect") {
 		t.Errorf("it is named %d times:\n%s", n, statements)
 	}
