@@ -96,11 +96,16 @@ func peakOf(t *testing.T, args ...string) (stdout string, peak int) {
 		t.Fatal(err)
 	}
 	// Not its usage: that begins with the peak of this process.
-	_, line, _ := strings.Cut(string(status), "VmHWM:")
-	if _, err := fmt.Sscan(line, &peak); err != nil || peak < 1024 { // KiB
-		t.Fatalf("peak %d KiB, %v: %s", peak, err, status)
+	kibibytes := func(field string) (n int) {
+		_, line, _ := strings.Cut(string(status), field+":")
+		if _, err := fmt.Sscan(line, &n); err != nil || n < 1024 {
+			t.Fatalf("%s is %d KiB, %v: %s", field, n, err, status)
+		}
+		return n
 	}
-	return string(text), peak >> 10
+	// Linux maps more of an executable while its pages are cached, so the code counts with a fixed size.
+	const code = 20 // MiB
+	return string(text), (kibibytes("VmHWM")-kibibytes("RssFile"))>>10 + code
 }
 
 // underUlimit returns a command that runs lockcheck with little address space. Below
