@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"lockcheck/checker"
 	"lockcheck/checker/advice"
@@ -148,7 +149,9 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(plan.Library(name)), flags)
 			got := adviceOf(t, editedCopy(t, name), flags)
-			if diff := cmp.Diff(want, got); diff != "" {
+			// Only of a library model is it known that --work does not bound the job.
+			namesOfWork := strings.NewReplacer("slow step outside the job", "work time")
+			if diff := cmp.Diff(want, got, cmpopts.AcyclicTransformer("work", namesOfWork.Replace)); diff != "" {
 				t.Errorf("(-library, +copy):\n%s", diff)
 			}
 		})
