@@ -89,8 +89,12 @@ func (p *Product) Needs(kinds []report.OutageKind) (options map[string]string) {
 // holderDeadline returns the flag of the deadline at which the holder gives up before its lease
 // ends, or "".
 func (p *Product) holderDeadline() string {
-	if _, isFlag := p.config.DurationOf(p.group.Tune.Deadline); isFlag && p.group.Outage.Model == "deadline" {
-		return p.group.Tune.Deadline
+	flag, outage := p.group.Tune.Deadline, p.group.Outage
+	_, isFlag := p.config.DurationOf(flag)
+	// By default such a deadline follows the lease, so a longer lease helps.
+	replacesLease := outage.Durations["lease"] == identifier(flag) && p.config.Given(flag)
+	if isFlag && (outage.Model == "deadline" || replacesLease) {
+		return flag
 	}
 	return ""
 }
