@@ -104,7 +104,8 @@ func concession(r *report.Recommendation) string {
 	if r.Concession.Partition {
 		costs = append(costs, "are unsafe in a partition")
 	}
-	return "only settings that " + series(costs, " and ") + " meet " + requirementsWith(r, "")
+	// The search stops at settings that it cannot improve, so others may exist.
+	return "the only settings found " + series(costs, " and ") + ", for " + requirementsWith(r, "")
 }
 
 // concessionFacts gives the settings for a user who accepts the [concession], and says what
@@ -265,7 +266,7 @@ func fastestTakeover(r *report.Recommendation) string {
 	if r.Partition {
 		conditions = append(conditions, "is safe in a partition")
 	}
-	fastest := "the fastest setting"
+	fastest := "the fastest setting found"
 	if conditions != nil {
 		fastest += " that " + series(conditions, " and ")
 	}

@@ -260,8 +260,8 @@ func MarginText(r *report.Report) string {
 			if size := exactSize(r); size != "" {
 				arguments += ", but " + size + ","
 			}
-			outcome := " finds a safe lease."
-			if r.Requirements != nil { // they may rule out every safe lease
+			outcome := " looks for a safe lease." // there may be none
+			if r.Requirements != nil {
 				outcome = " looks for a safe lease that meets your requirements."
 			}
 			text += " " + unlessFencing(r) + "`lockcheck threshold` with " + arguments + outcome
