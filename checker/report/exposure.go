@@ -108,13 +108,20 @@ type SufficientFault struct {
 }
 
 // LongerLease is a lease that covers the work, and the requested pause and delay, with headroom.
-// It was checked with no other fault.
+// It is safe with no other fault.
 type LongerLease struct {
 	Option, Value string // the product's name for the lease, and a duration
 	Work          string
 	StopsRenewal  bool   // the product renews the lock unless Option is set
 	RenewedAt     string // FILE:LINE of a renewal that the check leaves out, and that --renew would add
 	Claim         Claim
+
+	// Leaves is the most severe property that the request still violates with this lease, or "".
+	Leaves string
+	// Faults lists the kinds of fault in a run that violates it.
+	Faults []string
+	// Undecided says that the search of the request with this lease did not finish.
+	Undecided bool
 }
 
 // LeaseConflict holds two requirements that no lease meets together, unless it is renewed.

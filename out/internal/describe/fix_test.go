@@ -58,3 +58,16 @@ func TestFencingKeepsTheSourceOfItsToken(t *testing.T) {
 		}
 	}
 }
+
+func TestLongerLeaseSaysWhatRemains(t *testing.T) {
+	for want, lease := range map[string]*report.LongerLease{
+		"": {},
+		"Even with that lease, a clock jump can overwrite data.":                   {Leaves: "no-stale-write", Faults: []string{"clock-jump"}},
+		"Even with that lease, an old holder can overwrite a newer holder's data.": {Leaves: "no-stale-write"},
+		"Whether that lease is enough with your faults is undecided.":              {Undecided: true},
+	} {
+		if got := harmWithLease(ttlReport("no-stale-write"), lease); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -35,6 +35,10 @@ type (
 		Work         string `json:"work"`
 		StopsRenewal bool   `json:"option_stops_renewal"`
 		RenewedAt    string `json:"renewed_at,omitempty"`
+
+		Leaves    string   `json:"leaves,omitempty"`
+		Faults    []string `json:"faults,omitempty"`
+		Undecided bool     `json:"undecided,omitempty"`
 	}
 	jsonLeaseConflict struct {
 		Work        string `json:"work"`
@@ -100,8 +104,8 @@ func exposureOf(r *report.Report) *jsonExposure {
 	if order := e.CrossResource; order != nil {
 		j.Cross = &jsonReading{order.Outcome, order.Flags}
 	}
-	if e.Lease != nil {
-		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal, e.Lease.RenewedAt}
+	if l := e.Lease; l != nil {
+		j.Lease = &jsonLongerLease{l.Option, l.Value, l.Work, l.StopsRenewal, l.RenewedAt, l.Leaves, l.Faults, l.Undecided}
 	}
 	if e.LeaseConflict != nil {
 		j.Conflict = &jsonLeaseConflict{e.LeaseConflict.Work, e.LeaseConflict.MaxFailover}

@@ -111,8 +111,8 @@ func TestFixBesideASafeIsForTheLikeliestFaultThatBreaksIt(t *testing.T) {
 func TestLongerLeaseIsOfferedOnlyIfTheJobOutlastsThePresentOne(t *testing.T) {
 	for flags, want := range map[string]string{
 		"--ttl 10s --job-time 20s --faults none":           "25s for 20s",
-		"--ttl 10s --job-time 10s --faults none":           "12s for 10s",
-		"--ttl 10s --job-time 20s --pause 30s":             "1m0s for 20s",
+		"--ttl 10s --job-time 10s --faults none":           "13s for 10s",
+		"--ttl 10s --job-time 20s --pause 30s":             "1m5s for 20s",
 		"--ttl 10s --work 20s --faults none":               "25s for 20s",
 		"--ttl 10s --work 6s --workload rmw --faults none": "15s for 12s",
 		"--ttl 10s --job-time 20s --faults restart":        "25s for 20s",

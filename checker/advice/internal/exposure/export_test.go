@@ -11,8 +11,9 @@ import (
 // Each of these is one part of [OfSafe] or [OfUnsafe], and spares a test the searches of the others.
 
 var (
-	LongerLease = longerLease
-	Facts       = newExposure
+	LongerLease    = longerLease
+	AddLongerLease = addLongerLease
+	Facts          = newExposure
 )
 
 func tableOf(p *plan.Plan) *table { return newTable(p, budget.Effects) }

@@ -21,7 +21,38 @@ import (
 )
 
 // addLongerLease sets e.Lease to a [longerLease] that meets the requirements, or else e.LeaseConflict.
+// It also finds what that lease leaves.
 func addLongerLease(ctx context.Context, check *plan.Plan, required report.Requirements, e *report.Exposure) error {
+	err := fitLongerLease(ctx, check, required, e)
+	if err != nil || e.Lease == nil {
+		return err
+	}
+	return addHarmWithLease(ctx, check, e.Lease)
+}
+
+// addHarmWithLease runs the user's own check with a longer lease, which was chosen without that check's faults.
+func addHarmWithLease(ctx context.Context, check *plan.Plan, lease *report.LongerLease) error {
+	change := plan.Change{Safety: true, Advisory: true, Durations: map[string]string{check.FlagOf("lease"): lease.Value}}
+	// A shared budget is for the fix, which matters more.
+	answer := probe.Trace(budget.Unshared(ctx), check, change, plan.Effort{Budget: budget.LongerLease, Headline: true})
+	if answer.Outcome() != plan.Found {
+		lease.Undecided = answer.Outcome() != plan.Clear
+		return answer.Bug()
+	}
+
+	isViolated := func(q checker.PropertyResult) bool { return q.Decision == checker.Violated }
+	worst := answer.Properties[slices.IndexFunc(answer.Properties, isViolated)]
+	lease.Leaves = worst.Name
+	for _, step := range cmp.Or(worst.Trace, &checker.Trace{}).Steps {
+		if step.Fault != "" && !slices.Contains(lease.Faults, step.Fault) {
+			lease.Faults = append(lease.Faults, step.Fault)
+		}
+	}
+	return nil
+}
+
+// fitLongerLease is [addLongerLease] without what the lease leaves.
+func fitLongerLease(ctx context.Context, check *plan.Plan, required report.Requirements, e *report.Exposure) error {
 	lease, err := longerLease(ctx, check)
 	if lease == nil || required.Flags() == nil {
 		e.Lease = lease
@@ -130,7 +161,7 @@ func givenWork(check *plan.Plan) (work murphi.DurationSetting, given bool) {
 	return work, hasWork && check.Given(work.Flag)
 }
 
-// leaseCovering returns the least round duration that covers the work and the faults with headroom.
+// leaseCovering returns the least round duration that outlasts the work and the faults with headroom.
 func leaseCovering(work murphi.DurationSetting, faults []subject.SingleFault) (lease time.Duration, found bool) {
 	nanoseconds, _ := work.Value.Float64()
 	needed := time.Duration(nanoseconds)
@@ -139,8 +170,9 @@ func leaseCovering(work murphi.DurationSetting, faults []subject.SingleFault) (l
 		needed += length
 	}
 
+	// A job that ends together with its lease is unsafe, so the lease must be longer, as in a recommendation.
 	values := subject.RoundValues()
-	i, _ := slices.BinarySearch(values, subject.WithHeadroom(needed))
+	i, _ := slices.BinarySearch(values, subject.WithHeadroom(needed)+1)
 	if i == len(values) {
 		return 0, false
 	}

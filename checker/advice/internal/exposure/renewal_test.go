@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/advice/internal/exposure"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify/plantest"
@@ -49,5 +50,19 @@ func TestLongerLeaseIsNotOfferedForADefaultJob(t *testing.T) {
 		if got := plantest.Must(exposure.LongerLease(t.Context(), p)) != nil; got != want {
 			t.Errorf("%s: got %t", words, got)
 		}
+	}
+}
+
+func TestLongerLeaseSaysWhatTheRequestStillViolates(t *testing.T) {
+	for faults, want := range map[string]string{
+		"none":       "19m0s leaves  []",
+		"clock-jump": "19m0s leaves no-stale-write [clock-jump]",
+	} {
+		p := plantest.Plan(plantest.Library("shedlock-jdbc"), "lock-at-most-for=10m job-time=15m faults="+faults)
+		var e report.Exposure
+		if err := exposure.AddLongerLease(t.Context(), p, report.Requirements{}, &e); err != nil || e.Lease.Undecided {
+			t.Fatalf("%s: got %+v and %v", faults, e.Lease, err)
+		}
+		plantest.Equal(t, faults, fmt.Sprintf("%s leaves %s %v", e.Lease.Value, e.Lease.Leaves, e.Lease.Faults), want)
 	}
 }
