@@ -57,6 +57,33 @@ func TestRequirements(t *testing.T) {
 	}
 }
 
+func TestAdviceOnSilentEtcdPassesWithItsShortestLease(t *testing.T) {
+	p := planFor(t, "etcd-go", verify.Outage(2*time.Second), verify.OutageKind(report.OutageSilent),
+		verify.Param("ttl", 20), verify.Param("DialKeepAliveTime", "10s"), verify.Param("DialKeepAliveTimeout", "5s"))
+	plantest.Equal(t, "the verdict", plantest.Must(plantest.Check(t.Context(), p)).Result.Verdict.String(), "safe")
+}
+
+func TestTieInALoopAsksForNoEditOfItsModel(t *testing.T) {
+	p := planFor(t, "consul-go", verify.Outage(4*time.Second),
+		verify.Param("health-check", "off"), verify.Param("SessionTTL", "10s"), verify.Param("MonitorRetries", 100))
+	r := plantest.Must(plantest.Check(t.Context(), p))
+	if r.Tie == "" || strings.Contains(strings.Join(r.Notes, " "), "shorter delay") {
+		t.Errorf("the tie is %q, with the notes %q", r.Tie, r.Notes)
+	}
+}
+
+func TestSafeTimeIsNotCalledTheLease(t *testing.T) {
+	p := planFor(t, "dynamodb-lock", verify.Outage(time.Second), verify.OutageKind(report.OutageFail),
+		verify.Param("leaseDuration", 600), verify.Param("heartbeatPeriod", 1), verify.Param("safe-time", "1.5s"))
+	r := plantest.Must(plantest.Check(t.Context(), p))
+	steps := r.Violation().Trace.Steps
+	if last := steps[len(steps)-1].Say; !strings.Contains(last, "safe time runs out") {
+		t.Errorf("the last step is %q", last)
+	}
+	isLease := func(d report.Duration) bool { return d.Role == report.LeaseRole }
+	plantest.Equal(t, "the lease", r.Config.Durations[slices.IndexFunc(r.Config.Durations, isLease)].Value, "10m")
+}
+
 func TestFailoverNamesOptionsThatPreventIt(t *testing.T) {
 	r, err := verify.Check(t.Context(), "bullmq", verify.MaxFailover(time.Hour))
 	if err != nil {

@@ -61,7 +61,7 @@
     - kinds: [silent]
       when: {DialKeepAliveTime: 0s}
       option: DialKeepAliveTime
-      advice: The client never notices a member that has died silently. Set DialKeepAliveTime.
+      advice: The client never notices a member that has died silently. Set DialKeepAliveTime to 10s and DialKeepAliveTimeout to 5s, with a lease of at least 20s.
       sets: {DialKeepAliveTime: 10s, DialKeepAliveTimeout: 5s}
 
 - <<: *etcd
@@ -69,7 +69,7 @@
   causes:
     - kinds: [silent]
       option: DialKeepAliveTime
-      advice: The client never notices a member that has died silently. Set DialKeepAliveTime, which the product etcd-go takes.
+      advice: The client never notices a member that has died silently. Set DialKeepAliveTime and DialKeepAliveTimeout, which the product etcd-go takes.
 
 - <<: *etcd
   entries: [etcdctl]
@@ -257,8 +257,10 @@
   outage:
     model: retry
     assumes: the AWS SDK's own retries are at most one heartbeat period apart, and it keeps one connection
-    durations: {lease: SAFE_TIME, renew: HEARTBEAT_PERIOD, rest-min: HEARTBEAT_PERIOD/100, rest: HEARTBEAT_PERIOD, timeout: SOCKETTIMEOUT}
-    params: {versioned: "true", times-out: "true"}
+    durations:
+      {lease: LEASE_DURATION, safe-time: SAFE_TIME, renew: HEARTBEAT_PERIOD, rest-min: HEARTBEAT_PERIOD/100, rest: HEARTBEAT_PERIOD,
+       timeout: SOCKETTIMEOUT}
+    params: {versioned: "true", times-out: "true", gives-up: "true"}
   failover:
     model: poll
     assumes: the waiter sets additionalTimeToWaitForLock, without which it gives up after about one lease

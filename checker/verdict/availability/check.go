@@ -330,7 +330,6 @@ func (q requirement) check(ctx context.Context, c *plan.Plan, figures *report.Av
 	}
 
 	r = describe.Variant(loop, res)
-	r.Library = true
 	r.Skipped = nil // the user did not ask about the loop's other properties
 	dropInternalCaveats(r)
 	if !c.Library {

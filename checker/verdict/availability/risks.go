@@ -92,8 +92,8 @@ func (p *Product) holderDeadline() string {
 	flag, outage := p.group.Tune.Deadline, p.group.Outage
 	_, isFlag := p.config.DurationOf(flag)
 	// By default such a deadline follows the lease, so a longer lease helps.
-	replacesLease := outage.Durations["lease"] == identifier(flag) && p.config.Given(flag)
-	if isFlag && (outage.Model == "deadline" || replacesLease) {
+	isOwnSafeTime := outage.Durations["safe-time"] == identifier(flag) && p.config.Given(flag)
+	if isFlag && (outage.Model == "deadline" || isOwnSafeTime) {
 		return flag
 	}
 	return ""

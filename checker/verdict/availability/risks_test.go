@@ -1,6 +1,8 @@
 package availability
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/checker/report"
@@ -63,5 +65,18 @@ func TestOnlyASilentOutageNeedsATimeout(t *testing.T) {
 func TestWhichHoldersGiveUpAtADeadline(t *testing.T) {
 	for name, want := range map[string]string{"k8s": "renew-deadline", "dynamodb": "", "consul-go": ""} {
 		expect(t, name, noError(ProductOf(catalogued(t, name, ""))).holderDeadline(), want)
+	}
+}
+
+// A user who follows the advice must end up with all the options that a recommendation turns on.
+func TestAdviceNamesEveryOptionThatItNeeds(t *testing.T) {
+	for _, g := range groups() {
+		for _, c := range g.Causes {
+			for option := range c.Sets {
+				if !slices.Contains(strings.Fields(c.Advice), option) && !strings.Contains(c.Advice, option+",") {
+					t.Errorf("%v: %q lacks %s", g.Entries, c.Advice, option)
+				}
+			}
+		}
 	}
 }

@@ -29,6 +29,7 @@ type reportBuilder struct {
 // reportOf returns the report of a result that the plan's own model has given.
 func reportOf(ctx context.Context, p *plan.Plan, res *checker.Result) *report.Report {
 	r := ResultOnly(p, res)
+	r.Library = r.Library || p.Target.IsLoop // no note may ask the user to edit a loop's model
 	reportBuilder{p, r}.build(ctx)
 	r.Alternatives = alternatives(p, res)
 	return r
