@@ -20,6 +20,8 @@ type Caveat struct {
 	// NamesToken marks one that says where the fencing token comes from. Such a caveat replaces
 	// such a condition, so that a product's token takes the place of its protocol's.
 	NamesToken bool `yaml:"names-token"`
+	// IsRestriction marks a condition that says the same as the Restriction of an entry, if that has one.
+	IsRestriction bool `yaml:"is-restriction"`
 	// NotFor lists the products that do not inherit it, because they are known to meet it.
 	NotFor []string `yaml:"not-for"`
 

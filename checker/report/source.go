@@ -38,6 +38,9 @@ const PartsOrigin = "checks "
 // FiguresOrigin begins the line of [Report.Origins] that says which of several values the figures are for.
 const FiguresOrigin = "the figures are for "
 
+// OverrunOrigin begins the line of [Report.Origins] that says why the check lets the work outlast the lease.
+const OverrunOrigin = "the work can outlast "
+
 // HasOtherValues reports whether the verdict also covers values that the figures do not.
 func (r *Report) HasOtherValues() bool {
 	return slices.ContainsFunc(r.Origins, func(line string) bool { return strings.HasPrefix(line, FiguresOrigin) })

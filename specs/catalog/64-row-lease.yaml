@@ -12,7 +12,7 @@ refuses:
   outage: it depends on how the client retries a heartbeat that has failed
 conditions:
   - {when: {renewal: checked, guard: none}, not-for: [shedlock-jdbc], assumes: "your own code sends the heartbeats (--renew), and goes on after an error"}
-  - {when: {unlock: checked}, assumes: clients that run at the same time have different values of locked_by}
+  - {when: {unlock: checked}, is-restriction: true, assumes: clients that run at the same time have different values of locked_by}
 verdict: unsafe
 recipe: row-lease
 language: python
@@ -85,7 +85,7 @@ sources:
   renew: lukas-krecan/ShedLock KeepAliveLockProvider.java
 omit: [expiry]
 faults: "pause,delay,crash,clock-jump"
-restriction: one run per host at a time
+restriction: one run per host name at a time
 verdict: unsafe
 notes:
   - Each host uses its own clock, unless the provider is configured with usingDbTime(), which is --clock database.

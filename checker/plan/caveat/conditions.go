@@ -76,7 +76,11 @@ func (c check) catalogueConditions() (all report.CaveatList) {
 		if condition.NamesToken && hasOwnToken || !c.givesFlagsOf(condition) {
 			continue
 		}
-		all = append(all, report.Assumption(report.CaveatPrecondition, condition.Assumes, condition.Text))
+		caveat := report.Assumption(report.CaveatPrecondition, condition.Assumes, condition.Text)
+		if condition.IsRestriction {
+			caveat.About = report.AboutRestriction
+		}
+		all = append(all, caveat)
 	}
 	return all
 }

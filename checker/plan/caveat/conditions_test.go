@@ -218,3 +218,15 @@ func TestAParameterOfTheCheckedDurationsIsNotIgnored(t *testing.T) {
 		t.Errorf("got %q, want only --reads", ignored)
 	}
 }
+
+func TestConditionThatRestatesARestrictionStandsOnce(t *testing.T) {
+	req := request.Request{Timed: true, Faults: "none", Params: flags{"unlock": "checked"}}
+	for lock, want := range map[string]string{
+		"shedlock-jdbc": "one run per host name at a time",
+		"row-lease":     "clients that run at the same time have different values of locked_by",
+	} {
+		if got := conditionsAbout(checkLibrary(t, lock, req), "host", "locked_by"); !slices.Equal(got, []string{want}) {
+			t.Errorf("%s: got %q", lock, got)
+		}
+	}
+}

@@ -87,15 +87,27 @@ func requirementFigures(r *report.Report) (sentences []string) {
 		case q.Verdict != checker.Unsafe:
 			sentences = append(sentences, q.String())
 		case q.Flag == "outage":
-			sentences = append(sentences, prose.Sentence(q.Figure)+" Your outage lasts "+q.Value+".")
+			sentences = append(sentences, joined(prose.Sentence(q.Figure), requiredValue(r, q)))
 		default: // a takeover is too slow
-			sentences = append(sentences, prose.Sentence(q.Figure)+" You allow "+q.Value+".")
+			sentences = append(sentences, joined(prose.Sentence(q.Figure), requiredValue(r, q)))
 			if a := q.Availability; a != nil {
 				sentences = append(sentences, fasterTakeover(a))
 			}
 		}
 	}
 	return nonEmpty(sentences...)
+}
+
+// requiredValue states a missed requirement, or returns "" if the headline does.
+func requiredValue(r *report.Report, q report.Requirement) string {
+	shown := r.Violation()
+	switch {
+	case shown != nil && shown.Name == q.Property:
+		return ""
+	case q.Flag == "outage":
+		return "Your outage lasts " + q.Value + "."
+	}
+	return "You allow " + q.Value + "."
 }
 
 // outageSentences says which outages of the store the holder survives. The long form adds what helps against

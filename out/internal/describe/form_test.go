@@ -43,8 +43,37 @@ func TestTimeToStopStandsOnce(t *testing.T) {
 			t.Errorf("with the margin %v:\n%s", r.Margin, got)
 		}
 	}
+	if got := whole(AnswerOf(r)); strings.Count(got, "the leader stops") != 1 || !strings.Contains(got, "A pause of 13s is unsafe.") {
+		t.Errorf("beside a margin:\n%s", got)
+	}
 	if got := DetailsOf(r, nil, false).Caveats; !slices.Equal(got, r.CaveatList.Texts()) {
 		t.Errorf("the details have the caveats %q", got)
+	}
+}
+
+func TestOverrunStandsOnce(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Origins = []string{report.OverrunOrigin + "--ttl 10s"}
+	if got := whole(BriefAnswerOf(r)); strings.Count(got, "outlast") != 1 {
+		t.Errorf("without a longer lease:\n%s", got)
+	}
+	r.Exposure = &report.Exposure{Lease: &report.LongerLease{Option: "ttl", Value: "19s", Work: "15s"}}
+	if got := whole(BriefAnswerOf(r)); strings.Count(got, "outlast") != 1 {
+		t.Errorf("with one:\n%s", got)
+	}
+	if got := whole(AnswerOf(r)); !strings.Contains(got, r.Origins[0]) {
+		t.Errorf("the long form:\n%s", got)
+	}
+}
+
+func TestMissedRequirementStandsOnce(t *testing.T) {
+	r := ttlReport("no-stale-write", "grant-exclusion")
+	r.Requirements = []report.Requirement{
+		{Flag: "outage", Value: "2s", Property: "no-stale-write", Verdict: checker.Unsafe},
+		{Flag: "max-failover", Value: "60s", Property: "grant-exclusion", Verdict: checker.Unsafe},
+	}
+	if got := whole(BriefAnswerOf(r)); strings.Count(got, "2s") != 1 || strings.Count(got, "60s") != 1 {
+		t.Error(got)
 	}
 }
 

@@ -300,9 +300,19 @@ func settingLines(opening string, settings []report.OptionChange, closing ...str
 	return append(lines, closing...)
 }
 
-// figureChanges compares the recommended settings with the present ones, in lines such as
-// "safe pause: under 45s (now 30s)".
-func figureChanges(r *report.Recommendation) (lines []string) {
+// effectHasLimit reports whether [recommendationFacts] states a limit of the present settings. r may be nil.
+func effectHasLimit(r *report.Recommendation, limit report.FaultLimit) bool {
+	if r == nil {
+		return false
+	}
+	hasNewSettings := r.Options != "" && !r.Keep && !r.Conflict && !r.Undecided && r.Concession == nil
+	return hasNewSettings && slices.ContainsFunc(shownFigures(r), func(f report.FigureChange) bool {
+		return f.Figure == limit.Fault && f.Partition == limit.Partition && !omitsRequiredFault(r, f)
+	})
+}
+
+// shownFigures returns the figures that the user needs to judge the recommended settings.
+func shownFigures(r *report.Recommendation) []report.FigureChange {
 	figures := filter(r.Figures, func(f report.FigureChange) bool { return f.Worse || !omitsRequiredFault(r, f) })
 	if slices.Contains(r.NoLongerSurvived, "partition") { // the last line says that nothing is safe in one
 		figures = filter(figures, func(f report.FigureChange) bool { return !f.Partition })
@@ -313,8 +323,13 @@ func figureChanges(r *report.Recommendation) (lines []string) {
 			return f.Before != f.After && !unaskedOutage
 		})
 	}
+	return figures
+}
 
-	for _, group := range groupBy(figures, figureKey) {
+// figureChanges compares the recommended settings with the present ones, in lines such as
+// "safe pause: under 45s (now 30s)".
+func figureChanges(r *report.Recommendation) (lines []string) {
+	for _, group := range groupBy(shownFigures(r), figureKey) {
 		figure := group[0]
 		remark := "now " + figureValue(figure, "", figure.Before)
 		if figure.Before == figure.After {

@@ -54,7 +54,7 @@ func ThresholdOf(all *report.Tolerances) *Threshold { return thresholdIn(long, a
 func BriefThresholdOf(all *report.Tolerances) *Threshold { return thresholdIn(brief, all) }
 
 func thresholdIn(f form, all *report.Tolerances) *Threshold {
-	t, unsafeDrift := splitDrift(all)
+	t, unsafeDrift := splitDrift(f, all)
 	a := newThreshold(tolerancesClause(t), t.Limit, t.Request.Model)
 	if t.Limit != nil && !t.IsIncomplete() {
 		a = newThreshold(tolerancesClause(t), nil, t.Request.Model)

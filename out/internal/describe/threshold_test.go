@@ -97,3 +97,20 @@ func TestLostPartitionStandsOnce(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestDriftUnderEffectIsNotListedAgain(t *testing.T) {
+	r := &report.Recommendation{Outage: "20s", Options: "--ttl 40s", Figures: []report.FigureChange{{Figure: "drift", Before: "76%", After: "90%"}}}
+	tolerances := tolerancesWith(r)
+	tolerances.Request.Config.Durations = []report.Duration{{Flag: "drift", Value: "0%"}}
+	tolerances.Limits = []report.FaultLimit{{Fault: "drift", LastSafe: "75%", FirstUnsafe: "76%"}}
+	for _, c := range []struct {
+		form   form
+		keep   bool // then the result has no Effect
+		listed int
+	}{{brief, false, 0}, {brief, true, 1}, {long, false, 1}} {
+		r.Keep = c.keep
+		if _, harms := splitDrift(c.form, tolerances); len(harms) != c.listed {
+			t.Errorf("%+v: got %q", c, harms)
+		}
+	}
+}

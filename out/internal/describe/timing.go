@@ -116,9 +116,29 @@ func ifLeaderStops(r *report.Report) string {
 		return ""
 	}
 	if r.HasOtherValues() { // which may leave it less time
-		return ", if the leader stops at once"
+		return ", " + stopsAtOnce
 	}
-	return ", if the leader stops in under " + limit.FirstUnsafe
+	return ", if the leader stops in under " + limit.FirstUnsafe + " (" + shutdownFlag + ")"
+}
+
+// headlineHasTimeToStop reports whether the headline of a report ends in [ifLeaderStops].
+func headlineHasTimeToStop(r *report.Report) bool {
+	return ifLeaderStops(r) != "" && headlineHasAssumptions(r)
+}
+
+// marginBesideHeadline is the [MarginText] of an answer. If the headline has the leader's time to stop, it
+// names the unsafe length in place of the safe ones, because only that holds however soon the leader stops.
+func marginBesideHeadline(r *report.Report) string {
+	if !headlineHasTimeToStop(r) || !marginAssumesInstantStop(r) {
+		return MarginText(r)
+	}
+	m := r.Margin
+	name := strings.ReplaceAll(m.Fault, "-", " ")
+	unsafe := "a " + name + " of " + m.FirstUnsafe + " is unsafe"
+	if mayRepeat := m.Budget == nil || *m.Budget > 1; mayRepeat {
+		unsafe = prose.Noun(2, name) + " of " + m.FirstUnsafe + " each are unsafe"
+	}
+	return prose.Sentence(withLease(r.Renewal) + unsafe)
 }
 
 // marginAssumesInstantStop reports whether the [MarginText] of a report ends in [stopsAtOnce].
@@ -191,11 +211,8 @@ func workTimeText(r *report.Report) string {
 	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
 		return ""
 	}
-	if isInHeadline := ifLeaderStops(r) != "" && headlineHasAssumptions(r); isInHeadline {
-		if marginAssumesInstantStop(r) { // that sentence names the flag
-			return ""
-		}
-		return "Give your leader's time with " + shutdownFlag + "."
+	if headlineHasTimeToStop(r) {
+		return ""
 	}
 	hasNoLimit := !r.Work.Undecided && r.Work.FirstUnsafe == "" && r.Work.Flag != "shutdown"
 	isRenewed := r.Renewal != nil && r.Renewal.Every != ""
@@ -294,7 +311,7 @@ func timingClaim(r *report.Report) []string {
 	if m, w := r.Margin, r.Work; w != nil && w.FirstUnsafe == "" && !w.Undecided && m != nil && m.FirstUnsafe == "" && MarginText(r) != "" {
 		work = "" // slow work is no worse than a pause of any length
 	}
-	return nonEmpty(ignored, downtime(r), jobTime(r), MarginText(r), work, single)
+	return nonEmpty(ignored, downtime(r), jobTime(r), marginBesideHeadline(r), work, single)
 }
 
 // hasFault reports whether a trace has a kind of fault.

@@ -18,6 +18,7 @@ import (
 
 	"lockcheck/checker/plan/internal/source"
 	"lockcheck/checker/plan/subject"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
@@ -227,7 +228,7 @@ func (rs *resolver) applyOverrun(params map[string]string) {
 
 	params["hold"] = "overruns"
 	rs.Used = append(rs.Used, "work", request.JobTimeFlag, "buffer", lease)
-	origin := fmt.Sprintf("the work can outlast --%s %s, so this check adds --hold overruns", lease, params[lease])
+	origin := report.OverrunOrigin + fmt.Sprintf("--%s %s, so this check adds --hold overruns", lease, params[lease])
 	if !slices.Contains(rs.req.Origins, origin) { // a derived plan inherits it
 		rs.req.Origins = append(slices.Clone(rs.req.Origins), origin)
 	}
