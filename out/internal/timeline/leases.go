@@ -102,11 +102,21 @@ func (f *finder) renews(client string, t, next report.Timer) bool {
 	return true
 }
 
-func (f *finder) addLease(lane int, t report.Timer, renewed bool) {
-	name := "lease"
-	if slices.ContainsFunc(t.Settings, func(s report.TimerSetting) bool { return strings.HasPrefix(s.Flag, "session") }) {
-		name = "session"
+// leaseName returns the user's word for a timer that ends the lock.
+func (f *finder) leaseName(t report.Timer) string {
+	isSession := slices.ContainsFunc(t.Settings, func(s report.TimerSetting) bool { return strings.HasPrefix(s.Flag, "session") })
+	declaresLease := slices.ContainsFunc(f.report.Config.Durations, func(d report.Duration) bool { return d.Role == report.LeaseRole })
+	switch {
+	case isSession:
+		return "session"
+	case f.report.Library && !declaresLease: // a user's model may have a lease without the role
+		return "timeout"
 	}
+	return "lease"
+}
+
+func (f *finder) addLease(lane int, t report.Timer, renewed bool) {
+	name := f.leaseName(t)
 	b, whole := f.ofTimer(Lease, lane, name, t), nanosOf(t.Earliest)
 	b.Due, b.expires = (b.start + whole).seconds(), t.Fired
 	text := name + " of " + whole.String()

@@ -96,6 +96,11 @@ var examples = map[string][]string{
 		"A crash 0..10.001: crashed for 10.001s: the client dies without releasing the lock",
 		"lock service takeover 0..10.001: 10.001s: time from the holder's death within which the other must take over",
 	},
+	// A session lock has no lease.
+	"mysql pause=9h": {
+		"A timeout 0..28800: timeout of 8h",
+		"A pause 0..28800: paused for 8h; it may last 9h",
+	},
 	// This lock never renews.
 	"ttl delay=40s": {
 		"A lease 0..30: lease of 30s",

@@ -16,6 +16,14 @@ func TestVacuousVerdictSaysSo(t *testing.T) {
 	}
 }
 
+// The page offers no list of changes then.
+func TestAPlainModelHasNoChangeToTry(t *testing.T) {
+	const model = "var x: 0..1; startstate x := 0; end; rule begin x := 1 - x; end; invariant x < 2;"
+	if found := askFor[Breaks](t, OpBreaks, CheckRequest{Setup: Setup{Source: model}}); found.Tried != 0 {
+		t.Errorf("got %+v", found)
+	}
+}
+
 // The search for breaking changes is its own, because it varies parameters too. On faults it agrees with check.
 func TestBreakingFaultsAreThoseOfCheck(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)

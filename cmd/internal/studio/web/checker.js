@@ -49,9 +49,11 @@ function FaultSets({ backend, request: { setup }, protocol }) {
 function BreakingChanges({ backend, check, request, onBreak }) {
   const query = useQuery(backend, 'breaks', check.details.busy ? null : request);
   const result = fresh(query);
+  if (result?.tried === 0) return null; // a plain model has no parameter or fault to change
   const items = (result?.breaks ?? []).map((b) => html`<${Change} flags=${b.flags} text="${sentence(b.title)} Then ${b.answer}"
     action="Show counterexample" onClick=${() => onBreak(b)} />`);
-  return html`<div id="breaks"><h2>One change that breaks it</h2>
+  const heading = result && items.length === 0 ? 'No single change was found that breaks it' : 'One change that breaks it';
+  return html`<div id="breaks"><h2>${heading}</h2>
     <${QueryStatus} query=${query} what="Trying single changes" />
     <ul class="changes">${items.slice(0, 4)}</ul>
     ${items.length > 4 && html`<${Disclosure} id="more-breaks" title="${items.length - 4} more"><ul class="changes">${items.slice(4)}</ul><//>`}

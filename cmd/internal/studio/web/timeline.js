@@ -92,10 +92,11 @@ export function Timeline({ run: { view, moments, writes, bars = [], waits = [], 
   // When the first client's lease expires, or would have without its release.
   const leases = barsOf('lease', a).filter((bar) => !first || bar.from <= first.to);
   const expiry = leases.at(-1)?.due ?? Infinity;
+  const term = leases.at(0)?.track ?? 'lease'; // or a session, or the timeout of a lock without a lease
   const ticks = [0, first?.to, second?.from, ...shown.map((w) => w.step)].map((step) => time(step ?? 0)).concat(expiry <= span ? expiry : []).sort((p, q) => p - q)
     .filter((t, i, all) => i === 0 || t - all[i - 1] > span / 7);
   return html`<div class="timeline" aria-hidden="true">
-    <b>${a}’s lease</b><div>${expiry <= span && html`<span class="expiry" style=${{ left: percent(expiry) }}>lease ends</span>`}
+    <b>${a}’s ${term}</b><div>${expiry <= span && html`<span class="expiry" style=${{ left: percent(expiry) }}>${term} ends</span>`}
       ${leases.map(draw)}</div>
     ${jumps.length > 0 && html`<b>Clocks</b><div>${jumpMarks}</div>`}
     <b>Client ${a}</b><div>${barsOf('fault', a).map(draw)}${waits.map(drawWait)}</div>
