@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/big"
+	"strconv"
 	"strings"
 	"time"
 
@@ -31,8 +32,8 @@ func literalValue(text string) (*big.Rat, error) {
 	if len(text) > maxLiteral {
 		return nil, fmt.Errorf("has too many digits")
 	}
-	if len(text) == 1 && isDigit(text[0]) { // most delays have one, as in [0, 2*TRAVEL]
-		return new(big.Rat).SetInt64(int64(text[0] - '0')), nil
+	if n, isSmall := smallLiteral(text); isSmall {
+		return new(big.Rat).SetInt64(n), nil
 	}
 	sum := new(big.Rat)
 	for rest := text; rest != ""; {
@@ -69,6 +70,18 @@ func literalValue(text string) (*big.Rat, error) {
 		return nil, fmt.Errorf("is finer than a nanosecond")
 	}
 	return sum, nil
+}
+
+// smallLiteral returns the value of a whole number below 1024, with at most one unit of time. Most
+// literals are such, and fractions would make each plan parse them slowly.
+func smallLiteral(text string) (int64, bool) {
+	unit := strings.TrimLeft(text, "0123456789")
+	size := int64(1)
+	if unit != "" {
+		size = syntax.UnitSize(unit)
+	}
+	n, err := strconv.ParseUint(strings.TrimSuffix(text, unit), 10, 10)
+	return int64(n) * size, err == nil && size > 0
 }
 
 // evalBound evaluates the expression exactly; names holds the values of
