@@ -18,13 +18,22 @@ func (r *Plan) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 	options := r.search(within(request.Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers})).options()
 	options.Progress = progress
 	options.Strict = false
-	if r.graph == nil {
-		return r.newGraph(options)
-	}
 
-	graph := r.graph
-	r.graph = nil
-	graph.Reconfigure(options)
+	graph, err := r.takeGraph(options)
+	if err != nil {
+		return nil, err
+	}
+	return graph, r.crossCheck(0) // sweeps take their verdicts from the graph, without calling search
+}
+
+// takeGraph returns the graph of the plan's last search, or else a new one.
+func (p *Plan) takeGraph(opt engine.Options) (*timed.Graph, error) {
+	if p.graph == nil {
+		return p.newGraph(opt)
+	}
+	graph := p.graph
+	p.graph = nil
+	graph.Reconfigure(opt)
 	return graph, nil
 }
 
@@ -38,6 +47,5 @@ func (p *Plan) newGraph(opt engine.Options) (*timed.Graph, error) {
 	if !ok {
 		return nil, &checker.InternalError{Model: p.Target.Name, Reason: "the system has no clocks"}
 	}
-	// Sweeps take their verdicts from the graph, without calling search.
-	return timed.NewGraph(sys, opt), p.crossCheck(0)
+	return timed.NewGraph(sys, opt), nil
 }

@@ -2,6 +2,8 @@ package plan
 
 import (
 	"fmt"
+	"math/big"
+	"strconv"
 
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/request"
@@ -23,10 +25,22 @@ func (p *Plan) delays() string {
 	for _, rule := range p.Model.Rules {
 		if rule.Ann.Delay != nil {
 			d := p.Settings.Delay(rule)
-			text = fmt.Appendf(text, " %v..%v", d.Earliest, d.Latest)
+			text = appendDelay(append(text, ' '), d.Earliest)
+			text = appendDelay(append(text, ".."...), d.Latest)
 		}
 	}
 	return string(text)
+}
+
+// appendDelay appends a bound, which is nil if there is none. Every search needs its key, and fmt is slow.
+func appendDelay(text []byte, bound *big.Rat) []byte {
+	switch {
+	case bound == nil:
+		return text
+	case bound.IsInt() && bound.Num().IsInt64():
+		return strconv.AppendInt(text, bound.Num().Int64(), 10)
+	}
+	return append(text, bound.String()...)
 }
 
 // Key holds everything that a search of the plan depends on, also with its durations.

@@ -47,8 +47,8 @@ func (s search) runTimedOnce(ctx context.Context) (*checker.Result, error) {
 		res, err := s.run(ctx)
 		return res, err == nil && res.Verdict != checker.Unsafe, err
 	})
-	if err != nil {
-		return nil, err
+	if err != nil || !checker.AnyHolds(res.Properties) {
+		return res, err
 	}
 	return res, p.crossCheck(0) // an advisory search has skipped that
 }

@@ -84,3 +84,29 @@ func TestSafeIsCrossChecked(t *testing.T) {
 		}
 	}
 }
+
+// A search that ends at a violation needs no cross-check, but the limits that its graph then gives do.
+func TestGraphOfAnUnsafeCheckIsCrossChecked(t *testing.T) {
+	const text = `var x: 0..2; y: 0..2;
+		startstate x := 0; y := 0; end;
+		rule "Step" --! delay [1s, 1s]
+		  x < 2 ==> x := x + 1; end;
+		rule "Late" --! delay [5s, 5s]
+		  y < 2 ==> y := 2; end;
+		invariant x < 1;`
+	p, err := verdict.Plan(plan.FromText("graph.murphi", text), verify.NewRequest(modes["timed"], withoutDeadlock))
+	if err == nil {
+		err = p.Compile()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Model.Rules[1].Body[0].(*syntax.Assign).Src.(*syntax.Int).Value--
+
+	if answer := p.Try(t.Context(), plan.Change{}, plan.Effort{First: true}); answer.Outcome() != plan.Found {
+		t.Fatalf("the search: %v, error %v", answer.Outcome(), answer.Err)
+	}
+	if _, err := p.Graph(nil); !errors.As(err, new(*checker.InternalError)) {
+		t.Errorf("got the error %v, want an internal one", err)
+	}
+}
