@@ -153,13 +153,15 @@ func (p *Process) MustEqual(t testing.TB, local *Process, status int) {
 	}
 }
 
+// progress matches what a search prints while it runs. On a busy machine even a tiny one takes long
+// enough for the hints.
+var progress = regexp.MustCompile(`(?m)^(level |lockcheck: warning:|Ctrl-C stops|This is quicker.*\n).*\n`)
+
 // MustFail expects exit status 2 and, apart from progress, one line.
 func (p *Process) MustFail(t testing.TB, message string) {
 	t.Helper()
 	status := p.Status()
-	lines := slices.DeleteFunc(slices.Collect(strings.Lines(p.Err.String())), func(line string) bool {
-		return strings.HasPrefix(line, "level ") || strings.HasPrefix(line, "lockcheck: warning:")
-	})
+	lines := slices.Collect(strings.Lines(progress.ReplaceAllString(p.Err.String(), "")))
 	if status != 2 || p.Out.String() != "" || len(lines) != 1 || !strings.Contains(lines[0], message) {
 		t.Errorf("%s: exit status %d, want 2 and %q\n%s%s", p.Args[1:], status, message, &p.Out, &p.Err)
 	} else {
