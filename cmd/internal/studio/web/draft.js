@@ -106,7 +106,9 @@ export function useDraft(props) {
   const openLinkWithoutText = () => {
     const named = allDrafts().find(({ id }) => id === state.draft); // it may be too large for a link
     const hasLostText = !named && (state.draft !== '' || state.checked);
-    return hasLostText ? refuseLink() : open(named ?? latestText(), { checked: false });
+    // Only the link's own check is dropped. The user may press Check before the text is shown.
+    const settings = state.checked ? { checked: false } : {};
+    return hasLostText ? refuseLink() : open(named ?? latestText(), settings);
   };
   useLayoutEffect(() => {
     if (state.source === current.packed && state.draft === current.id) return;
