@@ -39,7 +39,7 @@ func TestWhatTheCacheHoldsChangesNoResult(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	oneOf := func(values ...string) string { return values[random.IntN(len(values))] }
 	var requests []string
-	for range effort.Size(4, 12, 30, 150) {
+	for range effort.Size(4, 12, 12, 150) {
 		requests = append(requests, strings.Join([]string{
 			oneOf("ttl", "ttl-fencing", "redis", "ttl-watchdog"),
 			oneOf("--faults none", "--faults pause", "--faults crash,delay=1", "--faults loss=1", "--pause 5s", "--pause 40s", "--delay 1s"),

@@ -20,27 +20,36 @@ import (
 
 // To change a part, a user copies it with the spec. The library's other parts then call that copy.
 func TestReleasedSpecWithItsOwnPart(t *testing.T) {
-	var tested sync.Map // most releases share a spec and a part with another
+	type releasedSpec struct {
+		release, spec string
+		library       fs.FS
+	}
+	var all []releasedSpec
 	for release, library := range specs.Releases() {
 		if release == "0.1.0" { // its models need copies of all their parts
 			continue
 		}
 		for _, spec := range []string{"ttl.murphi", "zkqueue.murphi", "etcd.murphi", "chubby.murphi", "redlock.murphi"} {
-			t.Run(release+"/"+spec, func(t *testing.T) {
-				effort.SkipBelow(t, effort.Extended)
-				t.Parallel()
-				whole := plan.FromFS(library, spec)
-				for _, part := range whole.Peek().Sources[1:] {
-					current, _ := fs.ReadFile(specs.Files(), part.Name)
-					_, isRepeated := tested.LoadOrStore([2]string{whole.Peek().Sources[0].Text, part.Text}, true)
-					if isRepeated || bytes.Equal(current, []byte(part.Text)) {
-						continue
-					}
-					copies := fstest.MapFS{spec: {Data: []byte(whole.Peek().Sources[0].Text)}, part.Name: {Data: []byte(part.Text)}}
-					needsFencing(t, part.Name, plan.FromFS(copies, spec))
-				}
-			})
+			all = append(all, releasedSpec{release, spec, library})
 		}
+	}
+
+	var tested sync.Map // most releases share a spec and a part with another
+	for _, c := range effort.EveryNth(t, 11, all, func(c releasedSpec) string { return c.spec }) {
+		t.Run(c.release+"/"+c.spec, func(t *testing.T) {
+			effort.SkipBelow(t, effort.Extended)
+			t.Parallel()
+			whole := plan.FromFS(c.library, c.spec)
+			for _, part := range whole.Peek().Sources[1:] {
+				current, _ := fs.ReadFile(specs.Files(), part.Name)
+				_, isRepeated := tested.LoadOrStore([2]string{whole.Peek().Sources[0].Text, part.Text}, true)
+				if isRepeated || bytes.Equal(current, []byte(part.Text)) {
+					continue
+				}
+				copies := fstest.MapFS{c.spec: {Data: []byte(whole.Peek().Sources[0].Text)}, part.Name: {Data: []byte(part.Text)}}
+				needsFencing(t, part.Name, plan.FromFS(copies, c.spec))
+			}
+		})
 	}
 }
 

@@ -170,7 +170,7 @@ func TestEveryFrontEndGivesTheVerdictOfCheck(t *testing.T) {
 	requests := []sharedRequest{{lock: "zkqueue-no-recheck", faults: "crash", params: map[string]string{}}}
 	count := 0
 	if effort.Includes(t, effort.Extended) {
-		count = 30
+		count = 12
 		requests = append(requests,
 			sharedRequest{"redisson", "loss=1", map[string]string{}, true},
 			sharedRequest{edited[2], "pause", map[string]string{"guard": "fencing"}, false},

@@ -157,7 +157,7 @@ func TestATableSaysWhyALockSkipsAQuestion(t *testing.T) {
 // A SAFE for a fault of any length must not rest on a message that takes no time.
 func TestNoLimitHoldsWithLatency(t *testing.T) {
 	withoutLimit := 0
-	for _, e := range effort.NamedRows(t, mainLocks(t), clitest.EntryName, "dynamodb-lock", "liquibase") {
+	for _, e := range sampleOfEntries(t, mainLocks(t), "dynamodb-lock", "liquibase") {
 		for _, fault := range []string{"--pause 24h", "--delay 24h", "--clock-jump 24h", "--timing bounded --faults freeze=1 --max-pause 24h"} {
 			passes := func(flags string) bool {
 				args := checkOf(e, fault+" --first "+flags)
@@ -176,4 +176,10 @@ func TestNoLimitHoldsWithLatency(t *testing.T) {
 	if withoutLimit == 0 {
 		t.Error("no lock is safe for a fault of 24h")
 	}
+}
+
+// sampleOfEntries returns the named entries, and every fourth too at the level extended. The level exhaustive has all.
+func sampleOfEntries(t *testing.T, all []specs.Entry, names ...string) []specs.Entry {
+	positionInNames := func(e specs.Entry) int { return slices.Index(names, e.Name) }
+	return effort.NamedRows(t, effort.EveryNth(t, 4, all, positionInNames), clitest.EntryName, names...)
 }

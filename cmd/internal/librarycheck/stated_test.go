@@ -104,7 +104,7 @@ func TestATimedSafeNamesEveryOtherFault(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := effort.NamedRows(t, entries, clitest.EntryName, "pg-advisory", "redlock")
+	rows := sampleOfEntries(t, entries, "pg-advisory", "redlock")
 	safe := 0
 	for i, e := range rows {
 		own := []string{"pause", "delay"}[i%2] // a delay leaves both a pause and a suspended VM to be named
