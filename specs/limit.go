@@ -40,7 +40,7 @@ func (e Entry) LimitsFor(params, options map[string]string) (applying []Limit) {
 // A check that is given another value takes the longer of the two, and so covers both. Therefore the
 // spec may use the duration only as a latest time.
 type FixedInterval struct {
-	Fact string            `yaml:"fact"` // a clause: "Redisson always renews at a third of its lease"
+	Fact string            `yaml:"fact"` // a clause: "etcd's Go client always renews at a third of the TTL"
 	When map[string]string `yaml:"when"` // as in [Limit.When]
 }
 

@@ -157,13 +157,13 @@
   options: {pingConnectionInterval: 30s}
   only: {retryAttempts: "4"}
   outage-only: [retryAttempts, retryInterval, retryDelay, reconnectionDelay]
-  # Its timers fire up to 100ms late.
+  # Its timers fire up to 100ms late, which RENEW includes.
   outage:
     model: retry
     assumes: the retry, timeout and pool options have the defaults of 3.52
     durations:
-      {lease: TTL, renew-min: RENEW, renew: RENEW + 100ms, first-retry-min: 500ms, first-retry: 1.1s, retry-min: 1s, retry: 2.1s,
-       rest-min: RENEW, rest: RENEW + 2.2s, backoff: 200ms, backoff-max: 10.1s}
+      {lease: TTL, renew-min: RENEW - 100ms, renew: RENEW, first-retry-min: 500ms, first-retry: 1.1s, retry-min: 1s, retry: 2.1s,
+       rest-min: RENEW - 100ms, rest: RENEW + 2.1s, backoff: 200ms, backoff-max: 10.1s}
     params: {retries: "4", persistent: "true"}
     cases:
       # A ping is judged when the next is due. A new connection can time out, and then back off.
@@ -172,7 +172,7 @@
         params: {times-out: "true"}
   failover:
     model: expire
-    durations: {lease: TTL, renew: RENEW + 100ms}
+    durations: {lease: TTL, renew: RENEW}
   causes:
     - kinds: [silent]
       option: pingConnectionInterval

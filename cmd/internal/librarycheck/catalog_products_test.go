@@ -38,7 +38,7 @@ func TestProductVerdicts(t *testing.T) {
 func TestProductDefaults(t *testing.T) {
 	type row struct{ args, safe, unsafe string }
 	rows := []row{
-		{"redisson", "19.999s", "20s"},
+		{"redisson", "19.899s", "19.9s"},
 		{"bullmq", "14.999s", "15s"},
 		{"bullmq --ttl 60s", "29.999s", "30s"},
 		{"redis-semaphore", "1.999s", "2s"},
