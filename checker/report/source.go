@@ -41,6 +41,9 @@ const FiguresOrigin = "the figures are for "
 // OverrunOrigin begins the line of [Report.Origins] that says why the check lets the work outlast the lease.
 const OverrunOrigin = "the work can outlast "
 
+// AvailabilityOrigin follows an option that only --outage and --max-failover use, in its origin.
+const AvailabilityOrigin = " counts only for availability, such as the takeover; "
+
 // HasOtherValues reports whether the verdict also covers values that the figures do not.
 func (r *Report) HasOtherValues() bool {
 	return slices.ContainsFunc(r.Origins, func(line string) bool { return strings.HasPrefix(line, FiguresOrigin) })

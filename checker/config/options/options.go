@@ -233,7 +233,7 @@ func (s *Settings) describeValue(origin string, o specs.Option, value string, fl
 		s.LoopOptions[o.Name] = strings.ToLower(value)
 	} else if o.Loop {
 		if text, _ := loopValue(o, value); text != "" {
-			s.addEcho(origin + " counts only for availability, such as the takeover; " + o.Note)
+			s.addEcho(origin + report.AvailabilityOrigin + o.Note)
 		}
 		return
 	} else if o.Flag == "" && o.Values == nil {

@@ -80,16 +80,14 @@ func eachAlone(groups ...[]string) string {
 func requirementFigures(r *report.Report) (sentences []string) {
 	for _, q := range r.Requirements {
 		switch {
-		case r.Result.Verdict == checker.Safe && q.Outage == nil && q.Availability != nil:
-			sentences = append(sentences, prose.Sentence(q.Availability.TakeoverText()))
 		case q.Verdict == checker.Safe:
-			sentences = append(sentences, prose.Sentence(q.Figure))
+			sentences = append(sentences, prose.Sentence(figureOf(q)))
 		case q.Verdict != checker.Unsafe:
 			sentences = append(sentences, q.String())
 		case q.Flag == "outage":
-			sentences = append(sentences, joined(prose.Sentence(q.Figure), requiredValue(r, q)))
+			sentences = append(sentences, joined(prose.Sentence(q.Figure), shortOfRequirement(r, q)))
 		default: // a takeover is too slow
-			sentences = append(sentences, joined(prose.Sentence(q.Figure), requiredValue(r, q)))
+			sentences = append(sentences, joined(prose.Sentence(figureOf(q)), shortOfRequirement(r, q)))
 			if a := q.Availability; a != nil {
 				sentences = append(sentences, fasterTakeover(a))
 			}
@@ -98,16 +96,24 @@ func requirementFigures(r *report.Report) (sentences []string) {
 	return nonEmpty(sentences...)
 }
 
-// requiredValue states a missed requirement, or returns "" if the headline does.
-func requiredValue(r *report.Report, q report.Requirement) string {
+// figureOf returns the lock's own figure for a requirement, without the conditions that a result lists.
+func figureOf(q report.Requirement) string {
+	if q.Outage == nil && q.Availability != nil {
+		return q.Availability.TakeoverText()
+	}
+	return q.Figure
+}
+
+// shortOfRequirement says that a figure misses its requirement, or returns "" if the headline does.
+func shortOfRequirement(r *report.Report, q report.Requirement) string {
 	shown := r.Violation()
 	switch {
 	case shown != nil && shown.Name == q.Property:
 		return ""
 	case q.Flag == "outage":
-		return "Your outage lasts " + q.Value + "."
+		return "Your outage is long enough for that."
 	}
-	return "You allow " + q.Value + "."
+	return "That is longer than you allow."
 }
 
 // outageSentences says which outages of the store the holder survives. The long form adds what helps against
@@ -245,9 +251,9 @@ func shortenings(all []report.Shortening, renewed bool) (sentences []string) {
 		isLease := s.Price == "" // every other setting states its own price
 		switch {
 		case isLease && !renewed:
-			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but must cover work and pauses.")
+			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but leaves less time for work and pauses.")
 		case isLease:
-			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but must cover pauses.")
+			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but leaves less time for pauses.")
 		case s.To != "":
 			sentences = append(sentences, s.Option+" cuts it to "+s.To+" after "+stopNames(s.After)+", but "+s.Price+".")
 		default:

@@ -42,7 +42,7 @@ func TestTolerance(t *testing.T) {
 		"A pause under 2s is safe if the work takes 5s.":                                                                      {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s"},
 		"A pause under 2s is safe if each of the job's 2 steps takes 5s.":                                                     {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s", WorkSteps: 2},
 		"3 pauses under 1m30s each are safe.":                                                                                 {Budget: &three, LastSafe: "1m30.001s", FirstUnsafe: "1m30.002s", Below: "1m30s"},
-		"Even a pause of 24h is safe, though the client may lose the lock.":                                                   {LastSafe: "24h", End: "24h"},
+		"Even a pause of 24h is safe, whether or not the client keeps the lock.":                                              {LastSafe: "24h", End: "24h"},
 		"The length of the pause does not matter: it is unsafe even with 0s.":                                                 {Budget: &one, FirstUnsafe: "0s"},
 		"It is unsafe however short each pause is, because they may repeat and add up; --faults pause=1 checks a single one.": {FirstUnsafe: "0s"},
 		"Pauses may repeat and add up, so no bound on a single one is safe; --faults pause=1 checks a single one.":            {LastSafe: "0s", FirstUnsafe: "1ms", Below: "0s", Adds: true},

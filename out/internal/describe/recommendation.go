@@ -183,7 +183,7 @@ func tradeCost(r *report.Recommendation) string {
 func tradeText(r *report.Recommendation) string {
 	var qualities []string
 	if hasRoomForTakeover(r.Availability, r.MaxFailover) {
-		qualities = append(qualities, "leaves the takeover some room")
+		qualities = append(qualities, fmt.Sprintf("leaves the takeover %d%% to spare", report.HeadroomPercent))
 	}
 	if asksToSurvive(r) {
 		others := *r
@@ -261,7 +261,7 @@ func partitionText(r *report.Recommendation) string {
 func fastestTakeover(r *report.Recommendation) string {
 	var conditions []string
 	if asksToSurvive(r) {
-		conditions = append(conditions, "meets your other requirements")
+		conditions = append(conditions, "meets your other requirements"+withHeadroom())
 	}
 	if r.Partition {
 		conditions = append(conditions, "is safe in a partition")

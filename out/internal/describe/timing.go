@@ -64,7 +64,7 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	case m.Below == "0s":
 		return fmt.Sprintf("It is unsafe however short the %s is.", name)
 	case m.FirstUnsafe == "":
-		return fmt.Sprintf("Even a %s of %s is safe, though the client may lose the lock.", name, m.End)
+		return fmt.Sprintf("Even a %s of %s is safe, whether or not the client keeps the lock.", name, m.End)
 	}
 	faults := "a " + name + " under " + m.Below + " is safe"
 	if m.Budget == nil {
@@ -267,11 +267,10 @@ func MarginText(r *report.Report) string {
 	}
 	text := Tolerance(m, r.Renewal)
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
-		verb := "last"
-		if m.Fault == "clock-jump" {
-			verb = "be"
+		isDefault := func(d report.Duration) bool { return d.Flag == m.Flag && d.Default }
+		if slices.ContainsFunc(r.Config.Durations, isDefault) {
+			text += " The check assumes " + m.Value + "."
 		}
-		text += " Yours can " + verb + " " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
 			arguments := "the same arguments"
 			if size := exactSize(r); size != "" {
