@@ -64,6 +64,7 @@ func TestChoiceOfTheFix(t *testing.T) {
 	for _, c := range []struct{ name, major, minor, annotation, constant, want string }{
 		{name: "the first that works", major: "B | C", minor: "true", want: "--b true"},
 		{name: "one change before two", major: "(A & B) | C", minor: "true", want: "--c true"},
+		{name: "a pair of which neither matters alone", major: "(B & C)", minor: "true", want: "--b true --c true"},
 		{name: "a pair before a partial fix", major: "A", minor: "C", want: "--a true --c true"},
 		{name: "the first partial fix", major: "B | C", minor: "false", want: "--b true, leaves minor"},
 		{name: "no fix of another property", major: "false", minor: "A", want: "none"},
