@@ -67,11 +67,14 @@ func violatesAny(t *testing.T, p *plan.Plan, properties []string) bool {
 
 // sampleOfDurations returns a timed check in which some durations are random.
 func sampleOfDurations(random *rand.Rand, target *plan.Target, faults string) *plan.Plan {
-	values := []string{"100ms", "1s", "3s", "8s", "20s", "45s", "2m"}
+	valuesOf := map[murphi.Dimension][]string{
+		murphi.TimeSpan:   {"0s", "100ms", "1s", "3s", "8s", "20s", "45s", "2m"},
+		murphi.Percentage: {"1%", "10%", "25%"},
+	}
 	for {
 		req := request.Request{Faults: faults, Timed: true, Params: map[string]string{}}
 		for _, d := range murphi.Durations(target.Peek()) {
-			if random.IntN(4) == 0 {
+			if values := valuesOf[d.Dimension]; random.IntN(4) == 0 {
 				req.Params[d.Flag] = values[random.IntN(len(values))]
 			}
 		}
