@@ -53,6 +53,26 @@ func (s search) runTimedOnce(ctx context.Context) (*checker.Result, error) {
 	return res, p.crossCheck(0) // an advisory search has skipped that
 }
 
+// runUntimedOnce is [search.runUntimed], but advice takes a SAFE that any search of the same rules has had.
+// A repaired lock is often another row of the table. A verdict always has its own search.
+func (s search) runUntimedOnce(ctx context.Context) (*checker.Result, error) {
+	p, opt := s.plan, s.options()
+	key := sharedKey{p.compiled.id, "safe", fmt.Sprintln(p.System.Rules(), p.Deadlock, opt.Strict, opt.SliceAfter, opt.SliceEarly)}
+	mayEndEarly := ctx.Err() != nil || s.Timeout > 0 || s.MaxDepth != nil || s.enough != nil
+	if s.NoTraces && !mayEndEarly {
+		known, isKnown := recent.Find[*checker.Result](shared, key)
+		if isKnown && known.States < s.MaxStates {
+			return copyOf(known), nil
+		}
+	}
+
+	res, err := s.runUntimed(ctx)
+	if err == nil && res.Verdict == checker.Safe && !res.Sliced {
+		recent.Get(shared, key, func() (*checker.Result, int64) { return copyOf(res), resultBytes })
+	}
+	return res, err
+}
+
 // copyOf returns a result that can be changed apart from res, other than in its traces.
 func copyOf(res *checker.Result) *checker.Result {
 	other := new(*res)

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker/advice"
 	"lockcheck/checker/plan"
+	"lockcheck/checker/plan/budget"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verdict"
 	"lockcheck/checker/verify"
@@ -109,6 +110,47 @@ func TestValidRequestDoesNotHideTheErrorOfAnother(t *testing.T) {
 		if valid, after := errorOf(c.valid), errorOf(c.invalid); valid != "<nil>" || alone == "<nil>" || after != alone {
 			t.Errorf("%s gives %q, then %s gives %q, and then the first %q", c.invalid, alone, c.valid, valid, after)
 		}
+	}
+}
+
+func TestRoleOfTheJobTimeDoesNotDependOnAnEarlierRequest(t *testing.T) {
+	const model = plantest.Header + `--! duration TTL 30s "lease" role lease
+--! duration JOB_TIME never "longest job"
+--! duration BASE 1s "base"
+--! duration STEP BASE "longest step"
+var done, expired: boolean;
+startstate begin done := false; expired := false; end;
+rule "Work"  --! delay [0, STEP]
+  !done ==> begin done := true; end;
+rule "Expire"  --! delay [TTL, TTL]
+  !expired ==> begin expired := true; end;
+invariant "in-time" expired -> done;
+`
+	workFlag := func(flags string) string {
+		req := verify.NewRequest(plantest.Flags("--timed 1 --base job-time --job-time 10s " + flags))
+		return plantest.Must(plantest.Text(model).Plan(req)).FlagOf("work")
+	}
+	plan.UseEmptyCache(t, plan.SharedBytes)
+	plantest.Equal(t, "a step that is given", workFlag("--step 2s"), "")
+	plantest.Equal(t, "a step that follows the job", workFlag(""), "job-time")
+}
+
+func TestAdviceTakesAKnownSafeOnlyWithinItsBudget(t *testing.T) {
+	plan.UseEmptyCache(t, plan.SharedBytes)
+	p := plantest.Must(plantest.Library("ttl-fencing").Plan(request.Request{Faults: "crash"}))
+	try := func(faults string, states int64) plan.Answer {
+		return p.Try(t.Context(), plan.WithFaults(&p.Config, faults), plan.Effort{Budget: budget.Of(states), NoTraces: true})
+	}
+
+	whole := try("pause", 100_000)
+	if again := try("pause", 50_000); again.Outcome() != plan.Clear || again.States != whole.States {
+		t.Errorf("the second search is %v with %d states, for %d", again.Verdict, again.States, whole.States)
+	}
+	if cut := try("pause", whole.States/4); cut.Outcome() != plan.TooLarge {
+		t.Errorf("a search with too small a budget is %v", cut.Verdict)
+	}
+	if other := try("restart", 100_000); other.Outcome() != plan.Found {
+		t.Errorf("a search with another fault is %v", other.Verdict)
 	}
 }
 

@@ -57,6 +57,16 @@ func Get[V any](c *Cache, key any, compute func() (V, int64)) V {
 	return value
 }
 
+// Find returns the value of a key, and whether the cache has it.
+func Find[V any](c *Cache, key any) (value V, isKnown bool) {
+	isKnown = true
+	value = Get(c, key, func() (V, int64) {
+		isKnown = false
+		return value, Discard
+	})
+	return value, isKnown
+}
+
 // use returns the entry of a key, and makes it the most recent.
 func (c *Cache) use(key any) *entry {
 	c.mu.Lock()

@@ -18,15 +18,28 @@ import (
 func Structure(lock *source.Lock, c *subject.Config, recipe Recipe) string {
 	_, hasJobTime := recipe.Params[request.JobTimeFlag]
 	limits := lock.Facts().Limits
+	given := recipe.Params
 	recipe.Params = withoutPlainDurations(lock, limits, recipe.Params)
 	recipe.Faults = murphi.FaultSet{}
 	structure := fmt.Sprintf("%s %#v %#v", lock.Identity(), limits, recipe)
 
 	// The catalogue says what the job's time means, and a request must not give the time of its steps too.
 	if hasJobTime {
-		structure += fmt.Sprintf(" %q %t", lock.Name, c.Given(roles.Flag(lock.Model, "work")))
+		structure += fmt.Sprintf(" %q %t %q", lock.Name, c.Given(roles.Flag(lock.Model, "work")), replacedFormulas(lock, given))
 	}
 	return structure
+}
+
+// replacedFormulas returns the given durations whose default is a formula. They decide whether a rule depends
+// on the job's time through that formula.
+func replacedFormulas(lock *source.Lock, params map[string]string) (flags []string) {
+	for _, duration := range lock.Model.Head.Durations {
+		isFormula := duration.Default.X != nil || duration.Default.Name() != ""
+		if isFormula && params[duration.Flag()] != "" {
+			flags = append(flags, duration.Flag())
+		}
+	}
+	return flags
 }
 
 // withoutPlainDurations removes the durations that are plain values, such as 30s. A formula such as ttl/3
