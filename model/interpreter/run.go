@@ -91,8 +91,11 @@ func (s *scope) drop(d syntax.Decl) {
 	*s = slices.DeleteFunc(*s, func(v variable) bool { return v.decl == d })
 }
 
+// usualVariables is enough for the quantifiers and local variables of most rules.
+const usualVariables = 3
+
 func (m *Machine) run(state []Cell) *run {
-	return &run{Machine: m, state: state, frames: []*frame{{}}}
+	return &run{Machine: m, state: state, frames: []*frame{{vars: make(scope, 0, usualVariables)}}}
 }
 
 // vars returns the innermost frame's variables.

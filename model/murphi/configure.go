@@ -59,10 +59,12 @@ func Params(m *syntax.Model) []ParamInfo {
 		p := ParamInfo{Flag: d.Param.Flag, Const: d, Lo: d.Param.Lo, Hi: d.Param.Hi, Help: d.Param.Help}
 		id, isIdent := d.Value.(*syntax.Ident)
 		if isIdent && enums[id.Name] != nil {
-			for _, member := range enums[id.Name] {
-				p.Values = append(p.Values, flagValue(member, enums[id.Name]))
+			members := enums[id.Name]
+			p.Values = make([]string, len(members))
+			for i, member := range members {
+				p.Values[i] = flagValue(member, members)
 			}
-			p.Default = flagValue(id.Name, enums[id.Name])
+			p.Default = flagValue(id.Name, members)
 		} else {
 			p.Default = syntax.PrintExpr(d.Value)
 		}
@@ -74,7 +76,8 @@ func Params(m *syntax.Model) []ParamInfo {
 // enumsOfDefaults maps the default of each parameter to all members of its enum, if it is one
 // of the top level.
 func enumsOfDefaults(m *syntax.Model) map[string][]string {
-	enums := map[string][]string{}
+	const usualParams = 32
+	enums := make(map[string][]string, usualParams)
 	for _, it := range m.Items {
 		if d, ok := it.(*syntax.ConstDecl); ok && d.Param != nil {
 			if id, isIdent := d.Value.(*syntax.Ident); isIdent {

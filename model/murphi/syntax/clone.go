@@ -45,10 +45,22 @@ func (c cloner) detach(v reflect.Value) {
 		clone := reflect.New(node.Type())
 		clone.Elem().Set(node)
 		c.detach(clone.Elem())
-		v.Set(clone)
+		set(v, clone)
 		if isType {
 			c[original] = clone
 		}
+	}
+}
+
+// set is v.Set(node), which is slow for an interface, because it compares the methods each time.
+func set(v, node reflect.Value) {
+	switch variable := v.Addr().Interface().(type) {
+	case *Expr:
+		*variable = node.Interface().(Expr)
+	case *Stmt:
+		*variable = node.Interface().(Stmt)
+	default:
+		v.Set(node)
 	}
 }
 
