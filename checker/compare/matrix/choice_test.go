@@ -48,7 +48,7 @@ func TestChoiceAddsOnlyLimitsToTheCells(t *testing.T) {
 	if own, shown := table.Rows[0].Cells[0], table.Choice.Locks[0].Cells[0]; own.Verdict != "incomplete" || shown.Verdict != "incomplete" {
 		t.Errorf("the table's cell is %s, and that of the choice %s", own.Verdict, shown.Verdict)
 	}
-	if own, shown := table.Rows[1].Cells[0], table.Choice.Locks[1].Cells[0]; own.Check.Report.Margin != nil || shown.Check.Report.Margin.Below != "20s" {
+	if own, shown := table.Rows[1].Cells[0], table.Choice.Locks[1].Cells[0]; own.Check.Report.Margin != nil || shown.Check.Report.Margin.Below != "19.9s" {
 		t.Errorf("the table's margin is %+v, and that of the choice %+v", own.Check.Report.Margin, shown.Check.Report.Margin)
 	}
 }

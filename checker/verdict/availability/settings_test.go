@@ -90,7 +90,7 @@ func TestRequirementUsesOnlyTheFlagsOfItsOwnLoop(t *testing.T) {
 // A longer interval alone could miss a renewal that falls into the outage at the real one.
 func TestOutageCoversAFixedIntervalAndALongerOne(t *testing.T) {
 	for _, c := range []struct{ name, words, want string }{
-		{"redisson", "renew=12s", "[10s 12.1s]"},
+		{"redisson", "renew=12s", "[10s 12s]"},
 		{"consul-go", "renew=9s", "[7.5s 9s]"},
 		{"kazoo", "session-timeout=9s renew=4s", "[3s 4s]"},
 		{"consul", "renew=9s", "[9s 9s]"},

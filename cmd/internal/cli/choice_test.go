@@ -26,7 +26,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		has, lacks []string
 	}
 	rows := []row{
-		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings.", "lease 30s 30s", "UNSAFE at 5s SAFE <20s"}},
+		{command: two + " --ttl 30s", exit: cli.ExitUnsafe, has: []string{"redis needs other settings.", "lease 30s 30s", "UNSAFE at 5s SAFE <19.9s"}},
 		{
 			command: "compare redis redlock etcd zookeeper --max-failover 60s" + figures, exit: cli.ExitUnsafe,
 			has: []string{
@@ -66,7 +66,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		{command: two + " --format json", exit: cli.ExitUnsafe, lacks: []string{"--PX"}},
 		{command: two + " --format md", exit: cli.ExitUnsafe, has: []string{"| passes with | `--PX 40000` | as it is |", "a second pause"}, lacks: []string{"FAILED"}},
 		{command: two + " --format html", exit: cli.ExitUnsafe, has: []string{"<code>--PX 40000</code>", "UNSAFE at 5s</button>", "a second pause"}},
-		{command: "compare redis redisson --pause 25s", exit: cli.ExitUnsafe, has: []string{"job < 5s UNSAFE at 20s"}}, // a failure elsewhere hides no default
+		{command: "compare redis redisson --pause 25s", exit: cli.ExitUnsafe, has: []string{"job < 5s UNSAFE at 19.9s"}}, // a failure elsewhere hides no default
 		{command: "compare k8s redisson --outage 7s", exit: cli.ExitUnsafe, has: []string{"outage of 7s OK <8s LOST at 6.9s", "not checked: failover, pause"}},
 
 		{command: "check redis --ttl 30s" + figures, has: []string{"a second pause can overwrite data --faults pause=2"}},

@@ -173,7 +173,7 @@ func TestDurationsGetOneSentence(t *testing.T) {
 		{"check redis --ttl 60s --format json", cli.ExitUnsafe, `"bounded": {`, ""},
 		{"check etcd --ttl 10s --brief", cli.ExitUnsafe, "a delay of 6.667s is enough. Give yours with --delay.", "bounded"},
 		{"check redlock --ttl 30s --nodes 3 --brief", cli.ExitUnsafe, "With a lease of 30s and a job of 15s, a delay of 13.5s", ""},
-		{"check redisson --job-time 2m --brief", cli.ExitUnsafe, "renewed every 10s, and a job of 2m, a pause of 20s is enough.", ""},
+		{"check redisson --job-time 2m --brief", cli.ExitUnsafe, "renewed every 10.1s, and a job of 2m, a pause of 19.9s is enough.", ""},
 		{"check redis --ttl 60s --faults failover --brief", cli.ExitUnsafe, "", "Limit"},
 		{"check k8s --ttl 30s --faults partition --brief", cli.ExitUnsafe, "ignores your durations, which may prevent this", ""},
 	}

@@ -86,6 +86,9 @@ func TestSettingsThatProductsHave(t *testing.T) {
 
 		// Fixed intervals. Redisson lost its key after a pause of 21s.
 		{"check redisson --renew 2s --pause 25s", 1, "the protocol ttl-watchdog has this setting", ""},
+		{"check redisson --pause 19.95s --max-failover 60s", 1, "a pause under 19.9s is safe", ""}, // a waiter can take over by then
+		{"check redisson --leaseTime 100ms --job-time 10ms --pause 10ms", 0, "", "renew"},
+		{"check redisson --lockWatchdogTimeout 100 --pause 1ms", 2, "a lease below 200ms", ""},
 		{"check redisson --renew 20s --pause 15s", 1, "as well as --renew 20s", ""},
 		{"check redisson --watchdog", 2, "a third of its lease", "--renew"},
 		{"check redisson --config app.yaml --pause 5s", 0, "", "--renew"},
@@ -104,7 +107,7 @@ func TestSettingsThatProductsHave(t *testing.T) {
 		{"check consul --lease 60s --health-check off --pause 45s", 0, "the Go client cannot set that", ""},
 		{"threshold redisson --renew 2s --pause 25s", 1, "--lockWatchdogTimeout 50000", ""},
 		{"map curator --x renew=1s..20s --y max-pause=0s..40s", 2, "check the protocol zkqueue", ""},
-		{"compare redis redisson zookeeper --job-time 2m --pause 25s --max-failover 100s --renew 2s --no-cache", 1, "SAFE <28s UNSAFE at 20s UNSAFE at 24.5s", ""},
+		{"compare redis redisson zookeeper --job-time 2m --pause 25s --max-failover 100s --renew 2s --no-cache", 1, "SAFE <28s UNSAFE at 19.9s UNSAFE at 24.5s", ""},
 
 		// Values that ShedLock rejects.
 		{"check shedlock-redis --config Job.java --job-time 20s --pause 8s --max-failover 60s", 1, "a takeover can need 2m", "50s"},

@@ -80,7 +80,7 @@ func TestTolerances(t *testing.T) {
 		{"fenced-lock", 300, 5},
 		{"proper-lockfile", 10, 5},
 		{"azure-blob-lease", 60, 30},
-		{"redisson", 30, 10},
+		{"redisson", 30, 10 + 0.1},
 		{"bullmq", 30, 15},
 		{"redis-semaphore", 10, 8},
 		{"spring-redis", 60, 0},

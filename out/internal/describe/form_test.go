@@ -72,8 +72,45 @@ func TestMissedRequirementStandsOnce(t *testing.T) {
 		{Flag: "outage", Value: "2s", Property: "no-stale-write", Verdict: checker.Unsafe},
 		{Flag: "max-failover", Value: "60s", Property: "grant-exclusion", Verdict: checker.Unsafe},
 	}
-	if got := whole(BriefAnswerOf(r)); strings.Count(got, "2s") != 1 || strings.Count(got, "60s") != 1 {
+	if got := whole(BriefAnswerOf(r)); strings.Count(got, "2s") != 1 || strings.Count(got, "longer than you allow") != 1 {
 		t.Error(got)
+	}
+}
+
+func TestOptionWithoutItsRequirementIsEchoedOnlyInTheLongForm(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Origins = []string{"--probes 3" + report.AvailabilityOrigin + "it ends a dead connection"}
+	if got := whole(BriefAnswerOf(r)); strings.Contains(got, "--probes") {
+		t.Errorf("without a requirement:\n%s", got)
+	}
+	if got := whole(AnswerOf(r)); !strings.Contains(got, "--probes") {
+		t.Errorf("the long form:\n%s", got)
+	}
+	r.Requirements = []report.Requirement{{Flag: "outage", Value: "2s", Verdict: checker.Safe}}
+	if got := whole(BriefAnswerOf(r)); !strings.Contains(got, "--probes") {
+		t.Errorf("with one:\n%s", got)
+	}
+}
+
+func TestTakeoverLeavesItsConditionsToTheList(t *testing.T) {
+	figures := &report.Availability{OutvotesStepBack: true, Waits: []report.Wait{{Longest: "10s"}}}
+	for _, verdict := range []checker.Verdict{checker.Safe, checker.Unsafe} {
+		r := ttlReport("no-stale-write")
+		r.Requirements = []report.Requirement{{Flag: "max-failover", Verdict: verdict, Availability: figures, Figure: figures.FailoverText()}}
+		if got := whole(BriefAnswerOf(r)); strings.Contains(got, "every node") || !strings.Contains(got, "10s") {
+			t.Errorf("beside a takeover that is %v:\n%s", verdict, got)
+		}
+	}
+}
+
+func TestLimitRepeatsOnlyASizeThatNobodyGave(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Margin = &report.Margin{Flag: "max-pause", Fault: "pause", Value: "12s", LastSafe: "4.999s", FirstUnsafe: "5s", Below: "5s", Budget: new(1)}
+	for _, isDefault := range []bool{true, false} {
+		r.Config.Durations = []report.Duration{{Flag: "max-pause", Value: "12s", Default: isDefault}}
+		if got := MarginText(r); strings.Contains(got, "12s") != isDefault {
+			t.Errorf("the size is a default: %t, in %q", isDefault, got)
+		}
 	}
 }
 

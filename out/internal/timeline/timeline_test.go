@@ -72,8 +72,8 @@ func check(t *testing.T, command string) *report.Report {
 var examples = map[string][]string{
 	"redisson pause=45s": {
 		"A lease 0..30: lease of 30s",
-		"A renewals 0..10: due after 10s",
-		"A renewals 10..30: overdue for 20s: no renewal arrives",
+		"A renewals 0..10.1: due after 10.1s",
+		"A renewals 10.1..30: overdue for 19.9s: no renewal arrives",
 		"A pause 0..30: paused for 30s; it may last 45s",
 	},
 	// The follower times the lease, but it is the leader's.

@@ -10,9 +10,10 @@ import (
 	"lockcheck/checker/verify/plantest"
 )
 
-// Without a guard, ShedLock has three repairs. They make six sets, of which three renew.
+// Without a guard, ShedLock has three repairs. They make six sets, of which three renew. Two pairs are skipped,
+// because one of their repairs cannot matter.
 func TestRenewalIsNotTriedAgainstPausesOfAnyLength(t *testing.T) {
-	for words, want := range map[string]string{"faults=pause": "3", "faults=clock-jump": "6"} {
+	for words, want := range map[string]string{"faults=pause": "2", "faults=clock-jump": "4"} {
 		p := plantest.Plan(plantest.Library("shedlock-jdbc"), words)
 		search := repair.New(p, plantest.Must(plantest.Verdict(t.Context(), p)).Violation(), repair.Quick)
 		ctx := budget.Shared(t.Context(), budget.AdviceWork)

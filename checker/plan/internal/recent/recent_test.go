@@ -22,6 +22,16 @@ func computed(t *testing.T, c *Cache, keys string, bytes int64) string {
 	return missed.String()
 }
 
+func TestFindStoresNothing(t *testing.T) {
+	c := New(1 << 20)
+	if _, isKnown := Find[rune](c, 'a'); isKnown || computed(t, c, "a", 1) != "a" {
+		t.Error("an empty cache has a value")
+	}
+	if value, isKnown := Find[rune](c, 'a'); !isKnown || value != 'a' {
+		t.Errorf("got %c, %t", value, isKnown)
+	}
+}
+
 func TestLeastRecentlyUsedValueIsDropped(t *testing.T) {
 	const size = 10_000
 	for _, c := range []struct {

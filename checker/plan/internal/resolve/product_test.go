@@ -19,12 +19,12 @@ func TestAFixedIntervalIsNeverShortened(t *testing.T) {
 		lock, given, want string
 		isNoted           bool
 	}{
-		{"redisson", "2s", "10s", true},
-		{"redisson", "0m 2s", "10s", true},
-		{"redisson", "ttl/10", "10s", true},
+		{"redisson", "2s", "10.1s", true},
+		{"redisson", "0m 2s", "10.1s", true},
+		{"redisson", "ttl/10", "10.1s", true},
 		{"redisson", "20s", "20s", true},
-		{"redisson", "10s", "10s", false},
-		{"redisson", "ttl/3", "10s", false},
+		{"redisson", "10.1s", "10.1s", false},
+		{"shedlock-jdbc", "15s", "15s", false},
 		{"shedlock-jdbc", "2s", "15s", true},
 		{"bullmq", "2s", "2s", false},
 		{"ttl-watchdog", "2s", "2s", false},
@@ -42,7 +42,7 @@ func TestAFixedIntervalIsNeverShortened(t *testing.T) {
 func TestAFixedIntervalFollowsALeaseThatAdviceTries(t *testing.T) {
 	p := plantest.Must(planOf("redisson", request.Request{Timed: true, Params: map[string]string{"renew": "12s"}}))
 	longer := plantest.Must(p.With(plan.Change{Durations: map[string]string{"ttl": "60s"}}))
-	if renew, _ := longer.DurationOf("renew"); renew.Text != "20s" {
+	if renew, _ := longer.DurationOf("renew"); renew.Text != "20.1s" {
 		t.Errorf("it renews every %s", renew.Text)
 	}
 }
