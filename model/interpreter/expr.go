@@ -130,7 +130,7 @@ func (r *run) overflow(e syntax.Expr) {
 }
 
 func (r *run) binary(e *syntax.Binary) int64 {
-	if r.top[e] && (r.Ranks || r.pastTop) {
+	if e.Op == syntax.Lt && r.top[e] && (r.Ranks || r.pastTop) {
 		return 1
 	}
 	switch e.Op {

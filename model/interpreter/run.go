@@ -45,6 +45,7 @@ type run struct {
 	*Machine
 	state        []Cell
 	frames       []*frame // the rule's first, then one for each running call
+	spare        []*frame // of calls that have returned
 	instructions int
 	work         int                // expressions evaluated
 	pastTop      bool               // conjuncts `v < TOP` are true
@@ -91,11 +92,29 @@ func (s *scope) drop(d syntax.Decl) {
 	*s = slices.DeleteFunc(*s, func(v variable) bool { return v.decl == d })
 }
 
-// usualVariables is enough for the quantifiers and local variables of most rules.
-const usualVariables = 3
-
 func (m *Machine) run(state []Cell) *run {
-	return &run{Machine: m, state: state, frames: []*frame{{vars: make(scope, 0, usualVariables)}}}
+	// One allocation serves most runs, which have few variables and calls.
+	all := new(struct {
+		run           run
+		first, second frame
+		vars          [2][2]variable
+		frames, spare [3]*frame
+	})
+	all.first.vars, all.second.vars = all.vars[0][:0], all.vars[1][:0]
+	all.frames[0], all.spare[0] = &all.first, &all.second
+	all.run = run{Machine: m, state: state, frames: all.frames[:1], spare: all.spare[:1]}
+	return &all.run
+}
+
+// newFrame returns an empty frame for a call.
+func (r *run) newFrame(f *syntax.Func) *frame {
+	if len(r.spare) == 0 {
+		return &frame{vars: make(scope, 0, len(f.Params)+len(f.Locals)), fn: f}
+	}
+	reused := r.spare[len(r.spare)-1]
+	r.spare = r.spare[:len(r.spare)-1]
+	*reused = frame{vars: reused.vars[:0], fn: f}
+	return reused
 }
 
 // vars returns the innermost frame's variables.

@@ -7,7 +7,7 @@ import (
 
 // call runs a function or procedure and returns its result.
 func (r *run) call(f *syntax.Func, args []syntax.Expr) place {
-	inner := &frame{vars: make(scope, 0, len(f.Params)+len(f.Locals)), fn: f}
+	inner := r.newFrame(f)
 	for i, p := range f.Params {
 		if p.Var {
 			inner.vars.set(p, r.place(args[i]))
@@ -28,6 +28,7 @@ func (r *run) call(f *syntax.Func, args []syntax.Expr) place {
 		r.fail(murphi.NoResult, f, "function %s ends without a result", f.Name)
 	}
 	r.frames = r.frames[:len(r.frames)-1]
+	r.spare = append(r.spare, inner)
 	return inner.result
 }
 
