@@ -146,12 +146,22 @@ func position(before string) (line, column int) {
 
 // indexWord returns the first index of word at which it is not part of a longer word or number.
 func indexWord(text, word string) int {
-	alone := regexp.MustCompile(`(?:^|\W)(` + regexp.QuoteMeta(strings.ToValidUTF8(word, "")) + `)(?:\W|$)`)
-	if found := alone.FindStringSubmatchIndex(text); found != nil && word != "" {
-		return found[2]
+	word = strings.ToValidUTF8(word, "")
+	isInWord := func(i int) bool { return i >= 0 && i < len(text) && wordByte.MatchString(text[i:i+1]) }
+	for from := 0; word != ""; from++ {
+		offset := strings.Index(text[from:], word)
+		if offset < 0 {
+			break
+		}
+		from += offset
+		if !isInWord(from-1) && !isInWord(from+len(word)) {
+			return from
+		}
 	}
 	return -1
 }
+
+var wordByte = regexp.MustCompile(`\w`)
 
 var (
 	numberAndUnit = regexp.MustCompile(`^[\d_.]+( ?)([a-z]*)$`)
