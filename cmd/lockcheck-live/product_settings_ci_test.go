@@ -60,10 +60,12 @@ func TestRedissonRenewsAtAThirdOfItsLease(t *testing.T) {
 	if slices.Min(intervals) < lease/3-10*time.Millisecond {
 		t.Errorf("it renews after %v", intervals)
 	}
+	t.Logf("it renews after %v", intervals)
 
+	const tick = 100 * time.Millisecond // of its timer
 	check := fmt.Sprint("check redisson --renew 100ms --ttl ", lease, " --pause ")
-	expectStatus(t, 0, fmt.Sprint(check, lease*2/3-time.Millisecond))
-	expectStatus(t, 1, fmt.Sprint(check, lease*2/3))
+	expectStatus(t, 0, fmt.Sprint(check, lease*2/3-tick-time.Millisecond))
+	expectStatus(t, 1, fmt.Sprint(check, lease*2/3-tick))
 }
 
 // slowRelease is a Redis node at which the first release waits until arrives is closed.
