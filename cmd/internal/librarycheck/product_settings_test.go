@@ -87,7 +87,7 @@ func TestSettingsThatProductsHave(t *testing.T) {
 		// Fixed intervals. Redisson lost its key after a pause of 21s.
 		{"check redisson --renew 2s --pause 25s", 1, "the protocol ttl-watchdog has this setting", ""},
 		{"check redisson --pause 19.95s --max-failover 60s", 1, "a pause under 19.9s is safe", ""}, // a waiter can take over by then
-		{"check redisson --leaseTime 100ms --job-time 10ms --pause 10ms", 0, "", "renew"},
+		{"check redisson --leaseTime 100ms --job-time 10ms --pause 10ms", 0, "", "Adjusted"},
 		{"check redisson --lockWatchdogTimeout 100 --pause 1ms", 2, "a lease below 200ms", ""},
 		{"check redisson --renew 20s --pause 15s", 1, "as well as --renew 20s", ""},
 		{"check redisson --watchdog", 2, "a third of its lease", "--renew"},

@@ -98,8 +98,8 @@ func TestCoreProducts(t *testing.T) {
 	)
 	for _, c := range []struct{ args, violated string }{
 		{"redis --faults clock-jump", "no-stale-write"},
-		{jump + "20s", "no-stale-write"},
-		{jump + "19.999s", ""},
+		{jump + "19.9s", "no-stale-write"},
+		{jump + "19.899s", ""},
 		{"ttl-snowflake --generators 1 --backwards waits --faults clock-jump", "grant-exclusion"},
 		{"python-etcd3 --faults clock-jump,restart,failover,stale-leader", ""},
 		{"redisson --faults duplicate=1 --property recoverable", "recoverable"},
