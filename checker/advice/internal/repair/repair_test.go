@@ -80,6 +80,12 @@ func TestChoiceOfTheFix(t *testing.T) {
 	}
 }
 
+func TestPairIsTriedIfOneRepairAloneReadsAnUndefinedValue(t *testing.T) {
+	model := plantest.Text(switches, "MAJOR", "(A & isSet[B])", "MINOR", "true",
+		"var n:", "var isSet: array [boolean] of boolean; n:", "n := 0;", "n := 0; isSet[true] := true;")
+	plantest.Equal(t, "the fix", fixOf(advise(t, model, "")), "--a true --b true")
+}
+
 func TestPairWithFencingSaysHowToGetTheToken(t *testing.T) {
 	const fencing = `--! repair guard=reject-lower "storage rejects stale tokens"` + "\n"
 	const guard = "type guard_t: enum { none, reject_lower };\nconst GUARD: none;  --! param guard \"the check\"\nvar n:"

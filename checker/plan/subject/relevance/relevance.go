@@ -9,7 +9,7 @@
 //
 // The analysis over-approximates: a parameter that it calls relevant may still
 // change nothing. It ignores run-time errors in an operand that cannot change
-// the value of its expression, so it is fit for warnings, not for pruning.
+// the value of its expression, so no verdict may rest on it.
 package relevance
 
 import (
