@@ -53,8 +53,9 @@ func (s search) runTimedOnce(ctx context.Context) (*checker.Result, error) {
 	return res, p.crossCheck(0) // an advisory search has skipped that
 }
 
-// runUntimedOnce is [search.runUntimed], but advice takes a SAFE that any search of the same rules has had.
-// A repaired lock is often another row of the table. A verdict always has its own search.
+// runUntimedOnce is [search.runUntimed], but a search without traces takes a SAFE that any search of the same
+// program and rules has had. A repaired lock is often another row of the table. The main search of a verdict
+// makes traces, so it always runs.
 func (s search) runUntimedOnce(ctx context.Context) (*checker.Result, error) {
 	p, opt := s.plan, s.options()
 	key := sharedKey{p.compiled.id, "safe", fmt.Sprintln(p.System.Rules(), p.Deadlock, opt.Strict, opt.SliceAfter, opt.SliceEarly)}

@@ -2,11 +2,13 @@ package report
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/phrase"
 )
 
 // OutageKind is what happens to calls during an outage of the store.
@@ -194,9 +196,32 @@ func (r OutageRisk) condition() string {
 	return r.Kind.Clause() + " (--outage-kind " + string(r.Kind) + ")"
 }
 
-// Caveat returns the risk as the caveat of a requirement that is met.
-func (r OutageRisk) Caveat() Caveat {
-	return Caveat{Kind: CaveatUntested, Text: r.String(), Problem: r.problem(r.condition()), Advice: r.Advice}
+// AlikeRisks groups the risks that differ only in their kind, so that one sentence can state each group.
+func AlikeRisks(risks []OutageRisk) (groups [][]OutageRisk) {
+	for _, risk := range risks {
+		isAlike := func(group []OutageRisk) bool {
+			return group[0].From == risk.From && group[0].OutageRemedy == risk.OutageRemedy
+		}
+		if i := slices.IndexFunc(groups, isAlike); i >= 0 {
+			groups[i] = append(groups[i], risk)
+		} else {
+			groups = append(groups, []OutageRisk{risk})
+		}
+	}
+	return groups
+}
+
+// RiskCaveats returns the risks as the caveats of a requirement that is met.
+func RiskCaveats(risks []OutageRisk) (all CaveatList) {
+	for _, group := range AlikeRisks(risks) {
+		var conditions []string
+		for _, risk := range group {
+			conditions = append(conditions, risk.condition())
+		}
+		first, kinds := group[0], phrase.Or(conditions)
+		all = append(all, Caveat{Kind: CaveatUntested, Text: first.Text(kinds), Problem: first.problem(kinds), Advice: first.Advice})
+	}
+	return all
 }
 
 // Text is like String, but the caller describes the kind of outage. One clause can then cover
@@ -294,7 +319,7 @@ func (a *Availability) ProlongedText() string {
 	if a.RenewedBy == "" {
 		return ""
 	}
-	return strings.ToUpper(a.RenewedBy[:1]) + a.RenewedBy[1:] + " renews every lease, the dead holder's too, so the failover then starts again."
+	return strings.ToUpper(a.RenewedBy[:1]) + a.RenewedBy[1:] + " renews every lease, the dead holder's too, so the wait for a takeover starts again."
 }
 
 // FailoverText says, as a clause, how long a takeover needs.

@@ -69,6 +69,8 @@ type Concession struct {
 	Partition bool // they are unsafe in a partition
 	Settings  []OptionChange
 	Command   string // the arguments of "lockcheck check" that confirm them
+	// NoLongerSurvived is as in [Recommendation].
+	NoLongerSurvived []string
 }
 
 // OptionChange is an option's present value and its recommended one.

@@ -130,7 +130,8 @@ func (r *run) overflow(e syntax.Expr) {
 }
 
 func (r *run) binary(e *syntax.Binary) int64 {
-	if e.Op == syntax.Lt && r.top[e] && (r.Ranks || r.pastTop) {
+	ignoresTop := r.Ranks || r.pastTop
+	if ignoresTop && e.Op == syntax.Lt && r.top[e] {
 		return 1
 	}
 	switch e.Op {

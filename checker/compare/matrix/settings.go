@@ -243,7 +243,7 @@ func (t *Table) resolveOptions() error {
 }
 
 // noteDurations explains what the user's durations did in an untimed table. A SAFE cell is checked
-// again with them, so a note names each cell that they made UNSAFE. If there is none, a note warns
+// again with them, so a note names the cells that they made UNSAFE. If there is none, a note warns
 // that the UNSAFE cells ignore them: with --ttl 1h, the pause may last longer than an hour.
 func (t *Table) noteDurations() {
 	if t.req.Timed {
@@ -252,15 +252,19 @@ func (t *Table) noteDurations() {
 
 	var anyUnsafe, anyOverturned bool
 	for _, r := range t.rows {
+		var overturned []*cell
 		for _, c := range r.faultCells() {
 			if c.Verdict != words.Unsafe {
 				continue
 			}
 			anyUnsafe = true
 			if c.hasTimedResult() && !t.declaredTimed(r.column) {
-				anyOverturned = true
-				t.Notes = append(t.Notes, c.result.Name+" is UNSAFE with your durations.")
+				overturned = append(overturned, c)
 			}
+		}
+		if overturned != nil {
+			anyOverturned = true
+			t.Notes = append(t.Notes, overturnedNote(r, overturned))
 		}
 	}
 
@@ -269,6 +273,19 @@ func (t *Table) noteDurations() {
 		flags := "--" + strings.Join(t.durations, ", --")
 		t.Notes = append(t.Notes, "An UNSAFE here ignores the durations of "+flags+"; add --pause, --delay or --timing bounded.")
 	}
+}
+
+// overturnedNote names the cells of a row that only durations make UNSAFE, and the lease if the user did not choose it.
+func overturnedNote(r *row, cells []*cell) string {
+	durations := "your durations"
+	if lease := cells[0].result.Report.ExampleLease; lease != "" {
+		durations += " and our example lease of " + lease
+	}
+	var faults []string
+	for _, c := range cells {
+		faults = append(faults, c.Faults)
+	}
+	return r.Name() + " is UNSAFE with " + durations + ", under --faults " + phrase.Or(faults) + "."
 }
 
 // A setting is a flag of the request. A switch has no value.

@@ -122,14 +122,18 @@ func TestNoteSaysWhatTheDurationsDidInAnUntimedTable(t *testing.T) {
 	timers := columnOf(t, modelFile(t, "timers", withTimers+withLease))
 	const ignores = "An UNSAFE here ignores the durations of --ttl; add --pause, --delay or --timing bounded."
 	ttl := []string{"ttl"}
+	withExample := inZones(lostData())
+	withExample.Report.ExampleLease = "8s"
 	for name, c := range map[string]struct {
 		timed     bool
 		durations []string
 		row       *row
 		want      string
 	}{
-		"they are ignored":       {false, ttl, rowIn(plain, cellOf("pause", lostData())), ignores},
-		"they break the lock":    {false, ttl, rowIn(plain, cellOf("pause", inZones(lostData()))), "pause is UNSAFE with your durations."},
+		"they are ignored":    {false, ttl, rowIn(plain, cellOf("pause", lostData())), ignores},
+		"they break the lock": {false, ttl, rowIn(plain, cellOf("pause", inZones(lostData()))), "plain.murphi is UNSAFE with your durations, under --faults pause."},
+		"they break it twice": {false, ttl, rowIn(plain, cellOf("none", withExample), cellOf("crash", withExample)),
+			"plain.murphi is UNSAFE with your durations and our example lease of 8s, under --faults none or crash."},
 		"the model's own do":     {false, nil, rowIn(timers, cellOf("pause", inZones(lostData()))), ""},
 		"none is given":          {false, nil, rowIn(plain, cellOf("pause", lostData())), ""},
 		"the lock is safe":       {false, ttl, rowIn(plain, cellOf("pause", inZones(safeResult()))), ""},

@@ -368,9 +368,7 @@ func (q requirement) result(asked *request.Request, verdict checker.Verdict, a *
 // limitations returns the caveats that say what can still break a requirement that is met.
 func limitations(q report.Requirement) (all report.CaveatList) {
 	if q.Outage != nil {
-		for _, risk := range q.Outage.Risks {
-			all = append(all, risk.Caveat())
-		}
+		all = report.RiskCaveats(q.Outage.Risks)
 	}
 
 	failoverMet := q.Property == failsOver && q.Verdict == checker.Safe

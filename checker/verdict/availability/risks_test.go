@@ -80,3 +80,21 @@ func TestAdviceNamesEveryOptionThatItNeeds(t *testing.T) {
 		}
 	}
 }
+
+func TestRisksWithTheSameLimitAndRemedyShareACaveat(t *testing.T) {
+	longer := report.OutageRemedy{Option: "deadline"}
+	fails := report.OutageRisk{Kind: report.OutageFail, From: "8s", OutageRemedy: longer}
+	for _, c := range []struct {
+		other report.OutageRisk
+		want  int
+	}{
+		{report.OutageRisk{Kind: report.OutageHang, From: "8s", OutageRemedy: longer}, 1},
+		{report.OutageRisk{Kind: report.OutageHang, From: "9s", OutageRemedy: longer}, 2},
+		{report.OutageRisk{Kind: report.OutageHang, From: "8s", OutageRemedy: report.OutageRemedy{Option: "lease"}}, 2},
+	} {
+		caveats := limitations(report.Requirement{Outage: &report.OutageScope{Risks: []report.OutageRisk{fails, c.other}}})
+		if len(caveats) != c.want || !strings.Contains(caveats[0].Text, "--outage-kind fail") || !strings.Contains(caveats[c.want-1].Text, "--outage-kind hang") {
+			t.Errorf("%+v: got %+v", c.other, caveats)
+		}
+	}
+}

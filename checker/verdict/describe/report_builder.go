@@ -222,9 +222,7 @@ func (b reportBuilder) noteStuckLock() {
 	r.Skipped = slices.DeleteFunc(slices.Clone(r.Skipped), func(s report.Skipped) bool { return s.Name == words.Recoverable })
 	const note = "no stuck lock was found, in a search without the timers"
 	b.note(note)
-	if r.Result.Shortfalls == nil { // otherwise the result names that search, and must give its outcome
-		r.Background = append(r.Background, note)
-	}
+	r.Background = append(r.Background, note)
 }
 
 func foundWithNote(faults string) string {

@@ -541,7 +541,7 @@ func searchedText(f form, r *report.Report) string {
 		for _, shortfall := range alike {
 			searches = append(searches, shortfall.With)
 		}
-		text += "; " + strings.Join(searches, ", and ") + report.ShortfallExtent(alike[0])
+		text += "; also " + strings.Join(searches, ", and ") + report.ShortfallExtent(alike[0])
 	}
 	return text
 }

@@ -111,7 +111,7 @@ func shortOfRequirement(r *report.Report, q report.Requirement) string {
 	case shown != nil && shown.Name == q.Property:
 		return ""
 	case q.Flag == "outage":
-		return "Your outage is long enough for that."
+		return "Your outage is long enough to cost the lock."
 	}
 	return "That is longer than you allow."
 }

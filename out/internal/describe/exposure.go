@@ -262,6 +262,7 @@ func noOtherFault(r *report.Report) string {
 func undecidedFacts(r *report.Report) (facts Facts) {
 	e := cmp.Or(r.Exposure, &report.Exposure{})
 
+	const timeLimit = "up to which duration the lock is safe"
 	topic := undecidedAdvice(r, e)
 	switch {
 	case topic != "" && r.GoModel:
@@ -271,11 +272,11 @@ func undecidedFacts(r *report.Report) (facts Facts) {
 		}
 		facts = facts.With("Undecided", topic+"; add "+phrase.Or(kinds)+" to verify.Faults")
 	case topic != "" && timeLimitUndecided(r):
-		facts = undecided(r, topic+", and a time limit", "explain", r.ExplainCommand)
+		facts = undecided(r, topic+", and "+timeLimit, "explain", r.ExplainCommand)
 	case topic != "":
 		facts = undecided(r, topic, "explain", r.ExplainCommand)
 	case timeLimitUndecided(r):
-		facts = undecided(r, "a time limit", "threshold", r.ThresholdCommand)
+		facts = undecided(r, timeLimit, "threshold", r.ThresholdCommand)
 	}
 
 	if order := e.CrossResource; order != nil && order.Outcome == report.NotDecided {

@@ -289,3 +289,45 @@ func TestCellNamesAStuckLockBesideItsHarm(t *testing.T) {
 		t.Errorf("the legend is %v", legend)
 	}
 }
+
+func TestAdjustmentStandsOnce(t *testing.T) {
+	const adjustment = "the product rounds the lease down"
+	caveat := report.Caveat{Kind: report.CaveatIgnored, Text: "Adjusted: " + adjustment + ".", Brief: adjustment, About: report.AboutAdjustment}
+	for _, caveats := range []report.CaveatList{nil, {caveat}} {
+		r := ttlReport("no-stale-write")
+		r.Margin = &report.Margin{Fault: "pause", LastSafe: "2.499s", Below: "2.5s"}
+		r.CaveatList = caveats
+		r.Notes = []string{adjustment}
+		r.Config.Adjustments = r.Notes
+		if got := whole(BriefAnswerOf(r)); strings.Count(got, adjustment) != 1 {
+			t.Errorf("with %d caveats:\n%s", len(caveats), got)
+		}
+	}
+}
+
+func TestMissedOutageSaysWhatItCosts(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Requirements = []report.Requirement{{Flag: "outage", Value: "12s", Verdict: checker.Unsafe, Figure: "the holder keeps the lock for 7s"}}
+	if got := whole(BriefAnswerOf(r)); !strings.Contains(got, "for 7s. Your outage is long enough to cost the lock.") {
+		t.Error(got)
+	}
+}
+
+func TestConcessionNamesEachFaultThatItCostsOnce(t *testing.T) {
+	for _, c := range []struct {
+		concession report.Concession
+		want       string
+	}{
+		{report.Concession{Headroom: true}, ""},
+		{report.Concession{Partition: true, NoLongerSurvived: []string{"partition"}}, ""},
+		{report.Concession{Partition: true, NoLongerSurvived: []string{"loss", "partition"}}, "a lost message."},
+		{report.Concession{Headroom: true, NoLongerSurvived: []string{"partition"}}, "a network partition."},
+	} {
+		tolerances := &report.Tolerances{Request: ttlReport("no-stale-write"), Recommendation: &report.Recommendation{Concession: &c.concession}}
+		got := strings.Join(lines(concessionFacts(tolerances)), "\n")
+		_, cost, _ := strings.Cut(got, "are not safe from ")
+		if cost, _, _ = strings.Cut(cost, "\n"); cost != c.want {
+			t.Errorf("%+v:\n%s", c.concession, got)
+		}
+	}
+}

@@ -36,7 +36,7 @@ func recommendationFacts(t *report.Tolerances) (facts Facts) {
 	noSettings := r.Options == ""
 	switch {
 	case r.Concession != nil:
-		return concessionFacts(r).WithCommands("Confirm", CheckCommand(t.Request, r.Concession.Command))
+		return concessionFacts(t).WithCommands("Confirm", CheckCommand(t.Request, r.Concession.Command))
 	case noSettings && r.Keep: // the lock has no lease
 		return facts.With(label, keepText(t))
 	case noSettings && r.Varied == nil: // there was nothing to try
@@ -105,18 +105,30 @@ func concession(r *report.Recommendation) string {
 		costs = append(costs, "are unsafe in a partition")
 	}
 	// The search stops at settings that it cannot improve, so others may exist.
-	return "the only settings found " + series(costs, " and ") + ", for " + requirementsWith(r, "")
+	return "the only settings found that meet your requirements " + series(costs, " and ")
 }
 
 // concessionFacts gives the settings for a user who accepts the [concession], and says what
 // happens otherwise.
-func concessionFacts(r *report.Recommendation) Facts {
-	why := "Otherwise, " + r.Obstacle + "."
+func concessionFacts(t *report.Tolerances) Facts {
+	r := t.Recommendation
+	why := "Without this trade, " + r.Obstacle + "."
 	if r.Conflict {
-		why = "Otherwise, a takeover can need " + r.Availability.Longest + "."
+		why = "Without this trade, a takeover can need " + r.Availability.Longest + " with the fastest setting found."
 	}
-	lines := settingLines("If you accept that, use:", r.Concession.Settings, why, r.Remedy.Advice)
+	lines := settingLines("If you accept that, use:", r.Concession.Settings, furtherCost(t), why, r.Remedy.Advice)
 	return Facts{}.With("Trade", lines...)
+}
+
+// furtherCost names the faults that only the present settings survive, other than the one in the
+// [concession]. It returns "" if there is none.
+func furtherCost(t *report.Tolerances) string {
+	c := t.Recommendation.Concession
+	kinds := filter(c.NoLongerSurvived, func(kind string) bool { return kind != "partition" || !c.Partition })
+	if len(kinds) == 0 {
+		return ""
+	}
+	return "Unlike your present settings, these are not safe from " + phrase.Or(namesOf(t.Request, kinds)) + "."
 }
 
 // remainingRisks says what the recommended settings do not cover. It names the outages that can
@@ -129,8 +141,7 @@ func remainingRisks(r *report.Recommendation) (sentences []string) {
 		return sentences
 	}
 
-	limitAndAdvice := func(risk report.OutageRisk) [2]string { return [2]string{risk.From, risk.Advice} }
-	for _, group := range groupBy(r.Risks, limitAndAdvice) {
+	for _, group := range report.AlikeRisks(r.Risks) {
 		var kinds []report.OutageKind
 		for _, risk := range group {
 			kinds = append(kinds, risk.Kind)

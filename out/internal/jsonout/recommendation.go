@@ -37,6 +37,8 @@ type (
 		Partition bool         `json:"unsafe_in_partition"`
 		Settings  []jsonOption `json:"settings"`
 		Command   string       `json:"command"`
+
+		NoLongerSurvived []string `json:"no_longer_survived,omitempty"`
 	}
 	jsonRecommendation struct {
 		Options      *string           `json:"options"`
@@ -122,7 +124,7 @@ func recommendationOf(r *report.Recommendation) *jsonRecommendation {
 		Varied: append([]string{}, r.Varied...), Fixed: append([]string{}, r.Fixed...), Remedy: Optional(r.Remedy.Advice), Risks: risksOf(r.Risks),
 	}
 	if c := r.Concession; c != nil {
-		j.Concession = &jsonConcession{c.Headroom, c.Partition, optionsOf(c.Settings), c.Command}
+		j.Concession = &jsonConcession{c.Headroom, c.Partition, optionsOf(c.Settings), c.Command, c.NoLongerSurvived}
 	}
 	for _, f := range r.Figures {
 		j.Figures = append(j.Figures, jsonFigure{f.Figure, f.Partition, f.Kind, Optional(f.Before), Optional(f.After), f.Worse})

@@ -29,14 +29,19 @@ func addSafetyFigures(e *evaluator, chosen choice, r *report.Recommendation) (er
 		duration, _ := e.lock.DurationOf(figure.Flag)
 		r.Figures = append(r.Figures, safetyChange(figure, duration, before, after))
 	}
+	r.NoLongerSurvived = noLongerSurvived(before, after)
+	return nil
+}
 
+// noLongerSurvived returns the kinds of fault that the lock survived before, and now does at no size.
+func noLongerSurvived(before, after *report.Tolerances) (kinds []string) {
 	for _, kind := range before.Survived {
 		hasFigure := slices.ContainsFunc(after.Limits, func(l report.FaultLimit) bool { return l.Fault == kind })
 		if !slices.Contains(after.Survived, kind) && !hasFigure {
-			r.NoLongerSurvived = append(r.NoLongerSurvived, kind)
+			kinds = append(kinds, kind)
 		}
 	}
-	return nil
+	return kinds
 }
 
 // safetyChange compares one figure, which is a value of duration, before and after a change of

@@ -117,3 +117,11 @@ func TestConflictNamesRenewalsUnlessAConcessionEndsIt(t *testing.T) {
 		}
 	}
 }
+
+func TestConcessionListsTheFaultsThatItCosts(t *testing.T) {
+	r := recommendation(t, plantest.Product("k8s-lease"), "pause=3s max-failover=10s")
+	if r.Concession == nil {
+		t.Fatal(summary(r))
+	}
+	plantest.Equal(t, "no longer survived", fmt.Sprint(r.Concession.NoLongerSurvived), "[loss partition]")
+}

@@ -348,6 +348,14 @@ func concede(e *evaluator, r *report.Recommendation) error {
 	if concession == nil {
 		return nil
 	}
+	after, err := e.safety.Revised(e.before, e.trial(chosen).values)
+	if err != nil {
+		return err
+	}
+	if after.Limit != nil { // the user could not judge the trade
+		return nil
+	}
+	concession.NoLongerSurvived = noLongerSurvived(e.before, after)
 	concession.Settings = e.changes(chosen)
 	options := report.OptionValues(concession.Settings)
 	confirming, err := e.lock.With(plan.Change{Options: options})
