@@ -271,7 +271,7 @@ func (t *Table) noteDurations() {
 	durationsIgnored := len(t.durations) > 0 && !anyOverturned
 	if anyUnsafe && durationsIgnored {
 		flags := "--" + strings.Join(t.durations, ", --")
-		t.Notes = append(t.Notes, "An UNSAFE here ignores the durations of "+flags+"; add --pause, --delay or --timing bounded.")
+		t.Notes = append(t.Notes, "An unsafe cell here ignores the durations of "+flags+"; add --pause, --delay or --timing bounded.")
 	}
 }
 

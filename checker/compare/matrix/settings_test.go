@@ -120,7 +120,7 @@ func TestNoteSaysWhatTheDurationsDidInAnUntimedTable(t *testing.T) {
 	t.Chdir(t.TempDir())
 	plain := columnOf(t, modelFile(t, "plain", withLease))
 	timers := columnOf(t, modelFile(t, "timers", withTimers+withLease))
-	const ignores = "An UNSAFE here ignores the durations of --ttl; add --pause, --delay or --timing bounded."
+	const ignores = "An unsafe cell here ignores the durations of --ttl; add --pause, --delay or --timing bounded."
 	ttl := []string{"ttl"}
 	withExample := inZones(lostData())
 	withExample.Report.ExampleLease = "8s"

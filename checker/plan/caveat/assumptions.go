@@ -269,6 +269,9 @@ func (c check) absentWithZero(flag string) string {
 	if flag == "work" && (c.jobTakesTime() || jobMayTakeAnyTime) {
 		return "slow step outside the job"
 	}
+	if _, boundsReplies := c.DurationOf("max-wait"); boundsReplies && flag == c.FlagOf("travel") { // the nodes may take that long
+		return "latency to storage"
+	}
 	return map[string]string{
 		"work": "work time", "shutdown": "shutdown delay", "buffer": "buffering", "poll": "delay in sending keep-alives",
 		"min-session-timeout": "server minimum for session timeouts", "lock-at-least-for": "minimum hold",

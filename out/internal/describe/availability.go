@@ -251,9 +251,9 @@ func shortenings(all []report.Shortening, renewed bool) (sentences []string) {
 		isLease := s.Price == "" // every other setting states its own price
 		switch {
 		case isLease && !renewed:
-			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but leaves less time for work and pauses.")
+			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but can leave less time for work and pauses.")
 		case isLease:
-			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but leaves less time for pauses.")
+			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but can leave less time for pauses.")
 		case s.To != "":
 			sentences = append(sentences, s.Option+" cuts it to "+s.To+" after "+stopNames(s.After)+", but "+s.Price+".")
 		default:

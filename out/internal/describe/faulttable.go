@@ -218,8 +218,11 @@ func faultTableNotes(e *report.Explanation) (facts Facts) {
 	facts = facts.With("Also", lesserHarms(r)...)
 	facts = facts.With("Together", combinations(e))
 
-	if exposure.Fix != nil { // it needs no "Even so", because the table shows what remains
-		facts = facts.With("Fix", fixText(exposure.Fix, true))
+	if fix := exposure.Fix; fix != nil {
+		facts = facts.With("Fix", fixText(fix, true))
+		if fix.Unverified && fix.Leaves != "" { // otherwise the table shows what remains
+			facts = facts.With("Even so", prose.Sentence(wording(r, fix.Leaves).Fails))
+		}
 		facts = facts.WithCommands("Code", Recipes(r)...)
 	} else if broken := breaking(exposure.Faults); len(broken) > 0 {
 		facts = facts.With("Fix", noFix(r, exposure.Property, broken))

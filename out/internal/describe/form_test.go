@@ -331,3 +331,19 @@ func TestConcessionNamesEachFaultThatItCostsOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestChoiceStatesTheWidestWordingOfAZero(t *testing.T) {
+	toStorage := report.Default{Flag: "travel", Value: "0s", Text: "latency to storage", IsZero: true}
+	wantLines(t, BriefTableOf(choiceOf(assuming(toStorage), assuming(noLatency))).Facts, "Assumes: no latency (--travel)")
+}
+
+func TestExplanationSaysWhyTheCheckOfAFixFails(t *testing.T) {
+	for _, isUnverified := range []bool{false, true} {
+		r := ttlReport("no-stale-write")
+		r.Exposure = &report.Exposure{Fix: &report.Fix{Title: "fence writes", Leaves: "no-lost-update", Unverified: isUnverified}}
+		got := strings.Join(lines(faultTableNotes(&report.Explanation{Report: r, Sets: &report.FaultSets{}})), "\n")
+		if strings.Contains(got, "Even so") != isUnverified {
+			t.Errorf("unverified %t:\n%s", isUnverified, got)
+		}
+	}
+}

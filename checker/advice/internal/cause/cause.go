@@ -30,12 +30,23 @@ func Reversals(config *subject.Config) (all []specs.Repair) {
 		}
 		for _, option := range config.Entry.Options() {
 			if phrase.Flags(option.Sets) == suspect.Flag {
-				title = "omit " + option.Name
+				title = omission(config.Entry, option)
 			}
 		}
 		all = append(all, specs.Repair{Params: suspect.Undo, Title: title})
 	}
 	return all
+}
+
+// omission says how to drop an option that sets a parameter. The changed check keeps the option's duration,
+// so the user must move that to the product's other option for it, if there is one.
+func omission(entry specs.Entry, dropped specs.Option) string {
+	for _, other := range entry.Options() {
+		if other.Flag == dropped.Flag && other.Sets == nil {
+			return "omit " + dropped.Name + ", and give its value to " + other.Name
+		}
+	}
+	return "omit " + dropped.Name
 }
 
 // Shown searches a check, and returns the violation that its result would show, without a trace:

@@ -87,7 +87,7 @@ func TestReversalsAreNamedInTheUsersWords(t *testing.T) {
 	for _, c := range []struct{ lock, words, want string }{
 		{"ttl-fencing", "no-fencing", "[undo --fencing=false]"},
 		{"ttl-fencing", "no-fencing release=blind", "[release in one atomic step, which deletes the key only if it has this acquisition's value undo --fencing=false]"},
-		{"redisson", "leaseTime=10s", "[omit leaseTime]"},
+		{"redisson", "leaseTime=10s", "[omit leaseTime, and give its value to lockWatchdogTimeout]"},
 	} {
 		var titles []string
 		for _, reversal := range cause.Reversals(&plantest.Plan(plantest.Library(c.lock), c.words).Config) {

@@ -119,7 +119,7 @@ func TestConflictNamesRenewalsUnlessAConcessionEndsIt(t *testing.T) {
 }
 
 func TestConcessionListsTheFaultsThatItCosts(t *testing.T) {
-	r := recommendation(t, plantest.Product("k8s-lease"), "pause=3s max-failover=10s")
+	r := recommendation(t, plantest.Product("k8s-lease", "loss", "partition"), "pause=3s max-failover=10s")
 	if r.Concession == nil {
 		t.Fatal(summary(r))
 	}

@@ -2,6 +2,7 @@ package repair_test
 
 import (
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
 
 // advise returns the result of an UNSAFE check, with its fix and remedies.
@@ -222,6 +224,24 @@ func TestFixOfAQueueNamesItsToken(t *testing.T) {
 		}
 		if got := r.Exposure.Fix.Token; !strings.Contains(got, token) {
 			t.Errorf("%s: got %q", lock, got)
+		}
+	}
+}
+
+func TestFixOfAUsersModelHasTheVerdictOfItsCheck(t *testing.T) {
+	starter := string(plantest.Must(fs.ReadFile(specs.ShortModels(), "starter/starter.murphi")))
+	const fence = "if READS = fenced then newest := token[c]; end;"
+	for _, c := range []struct {
+		fence, flags, want string
+		isVerified         bool
+	}{
+		{fence, "", "--fencing", true},
+		{"", "", "--fencing, leaves no-lost-update", false},
+		{"", "workload=write", "--fencing", true},
+	} {
+		r := advise(t, plantest.Text(starter, fence, c.fence), "faults=pause=1 "+c.flags)
+		if got := fixOf(r); got != c.want || r.Exposure.Fix.Unverified == c.isVerified {
+			t.Errorf("%q %s: got %s, %+v", c.fence, c.flags, got, r.Exposure.Fix)
 		}
 	}
 }

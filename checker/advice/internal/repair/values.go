@@ -2,6 +2,7 @@ package repair
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"lockcheck/checker/plan"
@@ -27,7 +28,8 @@ func reliedOn(check *plan.Plan, change params) string {
 	var values []string
 	for _, d := range relevance.DurationsAddedBy(&check.Config, change) {
 		isChosen := check.Given(d.Flag) || change[d.Flag] != ""
-		if !isChosen && !slices.Contains(faultSizes, d.Flag) {
+		isFixed := check.Entry.FixedInterval(d.Flag, subject.Merged(check.Settings.Params, change)) != "" // the product has no such setting
+		if !isChosen && !isFixed && !slices.Contains(faultSizes, d.Flag) {
 			values = append(values, describeValue(d))
 		}
 	}
@@ -47,7 +49,8 @@ func describeValue(d murphi.DurationSetting) string {
 		}
 	}
 
-	if d.Ann.Meaning == "" {
+	isNounPhrase := d.Ann.Meaning != "" && !strings.HasPrefix(d.Ann.Meaning, "how ")
+	if !isNounPhrase {
 		return "--" + d.Flag + " " + value
 	}
 	return value + " for " + d.Ann.Meaning + " (--" + d.Flag + ")"

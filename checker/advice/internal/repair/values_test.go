@@ -14,6 +14,7 @@ func TestFixStatesTheDefaultsThatItReliesOn(t *testing.T) {
 		{"redis", "ttl=8s job-time=3s clock-jump=5.3s", watchdog + ", with about 2.666s for the interval between renewals (--renew)"},
 		{"redis", "ttl=9s job-time=4s clock-jump=5.3s", watchdog + ", with 3s for the interval between renewals (--renew)"},
 		{"redis", "ttl=9s job-time=4s clock-jump=5.3s renewal=off renew=1s", watchdog},
+		{"redisson", "leaseTime=10s job-time=8s pause=3s", "omit leaseTime, and give its value to lockWatchdogTimeout"},
 		{"redis", "pause=1m", "storage rejects stale fencing tokens"},
 	} {
 		var titles []string
