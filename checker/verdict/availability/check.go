@@ -396,6 +396,9 @@ func outageAdvice(decided []report.Requirement, productRemedy string) (notes []s
 		if q.Verdict == checker.Unsafe && productRemedy != "" {
 			notes = append(notes, productRemedy)
 		}
+		if q.Verdict == checker.Unsafe && q.Availability.RenewedBy != "" { // users take an election for an outage
+			notes = append(notes, "the lease keeps running in this outage, whereas "+q.Availability.RenewedBy+" renews it")
+		}
 
 		for _, kind := range q.Outage.Kinds {
 			advice := q.Availability.Remedies[kind].Advice

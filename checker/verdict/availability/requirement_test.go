@@ -267,3 +267,16 @@ func TestLoopKeepsOnlyTheCaveatsThatConcernTheUser(t *testing.T) {
 	dropInternalCaveats(r)
 	expect(t, "caveats", []any{r.Caveats, r.CaveatList.Texts()}, "[[b] [b]]")
 }
+
+func TestMissedOutageIsToldFromAnElection(t *testing.T) {
+	asked := request.Request{Outage: "8s", OutageKind: "fail"}
+	for _, c := range []struct {
+		verdict         checker.Verdict
+		renewedBy, want string
+	}{{checker.Unsafe, "an election", "[keeps running]"}, {checker.Unsafe, "", "[]"}, {checker.Safe, "an election", "[]"}} {
+		a := outageFigures()
+		a.RenewedBy = c.renewedBy
+		q := requirements(&asked)[0].result(&asked, c.verdict, a)
+		expect(t, q.String(), mentioned(outageAdvice([]report.Requirement{q}, ""), "keeps running"), c.want)
+	}
+}

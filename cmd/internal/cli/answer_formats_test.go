@@ -100,6 +100,7 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 		{"check zkqueue-fencing --faults restart", "text md html", "the ensemble keeps its data"},
 		{"check redlock --nodes 3 --faults failover", "text md html", "no node has a replica"},
 		{"check ttl --ttl 10s --job-time 1s --pause 5s", "text md html", "latency (--travel)"},
+		{"check redlock --nodes 3 --ttl 10s --job-time 1s --pause 5s", "text", "latency to storage (--travel)"},
 		{"check ttl --ttl 30s --job-time 2m --renew 10s --faults none", "text md html", "renewals come in time"},
 		{"check redlock --nodes 3 --ttl 8s --job-time 3s --clock-jump 2s", "text md html", "slow step outside the job (--work)"},
 		{"check" + redisPy + " --pause 25s", "text md html", threadLocal},

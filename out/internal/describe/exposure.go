@@ -252,7 +252,7 @@ func noOtherFault(r *report.Report) string {
 	ownJobReads := slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == "no-lost-update" })
 	readingPassed := e.Reading != nil && e.Reading.Outcome == report.Harmless
 	if readingPassed && !ownJobReads {
-		return "No other single fault can " + harmOf(r, nil) + " if " + blindJob + "."
+		return "No other single fault in the model can " + harmOf(r, nil) + " if " + blindJob + "."
 	}
 	return "No other single fault in the model can " + harmOf(r, nil) + "."
 }

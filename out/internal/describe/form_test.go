@@ -347,3 +347,19 @@ func TestExplanationSaysWhyTheCheckOfAFixFails(t *testing.T) {
 		}
 	}
 }
+
+func TestUnchangedOutageFigureStandsOnlyAmongTheRisks(t *testing.T) {
+	for _, c := range []struct {
+		before, maxFailover string
+		want                int
+	}{{"0s", "45s", 0}, {"3s", "45s", 1}, {"0s", "", 1}} {
+		r := &report.Recommendation{
+			Trade: true, MaxFailover: c.maxFailover,
+			Figures: []report.FigureChange{{Figure: "outage", Kind: report.OutageSilent, Before: c.before, After: "0s"}},
+			Risks:   []report.OutageRisk{{Kind: report.OutageSilent, From: "0s"}},
+		}
+		if got := figureChanges(r); len(got) != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

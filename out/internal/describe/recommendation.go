@@ -137,7 +137,7 @@ func remainingRisks(r *report.Recommendation) (sentences []string) {
 	if r.Caution != "" {
 		sentences = append(sentences, prose.Sentence(r.Caution))
 	}
-	if r.Outage == "" && r.MaxFailover == "" {
+	if !asksAboutAvailability(r) {
 		return sentences
 	}
 
@@ -328,6 +328,7 @@ func shownFigures(r *report.Recommendation) []report.FigureChange {
 	if slices.Contains(r.NoLongerSurvived, "partition") { // the last line says that nothing is safe in one
 		figures = filter(figures, func(f report.FigureChange) bool { return !f.Partition })
 	}
+	figures = filter(figures, func(f report.FigureChange) bool { return !isUnchangedRisk(r, f) })
 	if !r.Trade { // to judge a trade, the user needs every figure
 		figures = filter(figures, func(f report.FigureChange) bool {
 			unaskedOutage := f.Figure == "outage" && r.Outage == ""
@@ -335,6 +336,16 @@ func shownFigures(r *report.Recommendation) []report.FigureChange {
 		})
 	}
 	return figures
+}
+
+// isUnchangedRisk reports whether a figure stays as it is, and [remainingRisks] states it.
+func isUnchangedRisk(r *report.Recommendation, f report.FigureChange) bool {
+	isOfItsKind := func(risk report.OutageRisk) bool { return risk.Kind == f.Kind }
+	return f.Before == f.After && asksAboutAvailability(r) && slices.ContainsFunc(r.Risks, isOfItsKind)
+}
+
+func asksAboutAvailability(r *report.Recommendation) bool {
+	return r.Outage != "" || r.MaxFailover != ""
 }
 
 // figureChanges compares the recommended settings with the present ones, in lines such as
