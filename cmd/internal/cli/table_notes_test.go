@@ -229,7 +229,7 @@ func TestCoreTable(t *testing.T) {
 
 func TestCheckSaysWhatAFaultNeeds(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	requireTexts(t, "the result", clitest.Run(t, "check", "zkqueue", "--faults", "loss", "--brief").Out, "only if the fault lasts until the session expires")
+	requireTexts(t, "the result", clitest.Run(t, "check", "zkqueue", "--faults", "partition", "--brief").Out, "only if the fault lasts until the session expires")
 }
 
 func TestTableDoesNotRankLocksWithDifferentJobs(t *testing.T) {

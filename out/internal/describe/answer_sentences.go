@@ -47,25 +47,55 @@ func headlineClause(r *report.Report) string {
 func leadCause(r *report.Report) string {
 	shown := r.Violation()
 	if !r.Faultless.Violated || r.Faultless.Property != shown.Name {
-		return joined(Cause(r, shown), onlyIf(r))
+		return joined(withDrift(r, Cause(r, shown)), onlyIf(r))
 	}
 
 	faultless := "This happens without any fault" + Setting(r, " (--faults none)", "")
 	if cmp.Or(r.FaultlessRun, r).IgnoredTimers {
 		faultless += " if the model's timers may fire at any time"
 	}
+	faultless = withDrift(r, faultless)
 	if !shown.IsShortest() {
 		return faultless + ", but the run below has one."
 	}
 	return faultless + ", but the shortest run has one."
 }
 
-// onlyIf gives the condition of an UNSAFE as a sentence, or returns "".
+// withDrift adds a timed check's clock drift to the cause of its violation. Drift is no fault, so no step of the run shows it.
+func withDrift(r *report.Report, cause string) string {
+	drifts := func(d report.Duration) bool { return d.Flag == "drift" && d.Value != "0%" && !d.Unused }
+	i := slices.IndexFunc(r.Config.Durations, drifts)
+	isAboutSafety := cause != "" && requirementOf(r, r.Violation().Name) == nil // an outage and a takeover have no drift
+	if i < 0 || r.Config.Timing != "bounded" || !isAboutSafety {
+		return cause
+	}
+	return "With a clock drift of " + r.Config.Durations[i].Value + ", " + prose.Uncapitalize(cause)
+}
+
+// onlyIf gives the condition of an UNSAFE as a sentence. It returns "" if there is none, or if the cause
+// already says that each fault lasts.
 func onlyIf(r *report.Report) string {
-	if r.OnlyIf == "" {
+	if r.OnlyIf == "" || allFaultsLast(r, r.Violation().Trace) {
 		return ""
 	}
 	return "That happens only if " + r.OnlyIf + "."
+}
+
+// allFaultsLast reports whether a trace has faults, and each is a [lastingFault].
+func allFaultsLast(r *report.Report, trace *checker.Trace) (hasFault bool) {
+	if trace == nil {
+		return false
+	}
+	for i, step := range trace.Steps {
+		if step.Fault == "" {
+			continue
+		}
+		if lastingFault(r, trace, i) == "" {
+			return false
+		}
+		hasFault = true
+	}
+	return hasFault
 }
 
 // faultlessHarm names a harm that needs no fault, if a result shows another one. Otherwise it returns "".

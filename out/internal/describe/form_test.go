@@ -363,3 +363,42 @@ func TestUnchangedOutageFigureStandsOnlyAmongTheRisks(t *testing.T) {
 		}
 	}
 }
+
+// causedBy returns the report of a violation whose run has one fault, and then an expiry.
+func causedBy(fault checker.Step) *report.Report {
+	r := ttlReport("no-stale-write")
+	r.Config.Faults = []report.Fault{{Kind: fault.Fault}}
+	r.NeededFaults = []string{fault.Fault}
+	r.Violation().Trace = &checker.Trace{Steps: []checker.Step{fault, {Roles: []string{"expire"}}}}
+	return r
+}
+
+func TestCauseNamesTheDriftOfATimedCheck(t *testing.T) {
+	const plain = "All it takes is a network partition."
+	for _, c := range []struct {
+		timing string
+		drift  report.Duration
+		want   string
+	}{
+		{"bounded", report.Duration{Flag: "drift", Value: "12%"}, "With a clock drift of 12%, all it takes is a network partition."},
+		{"bounded", report.Duration{Flag: "drift", Value: "0%"}, plain},
+		{"bounded", report.Duration{Flag: "drift", Value: "12%", Unused: true}, plain},
+		{"any", report.Duration{Flag: "drift", Value: "12%"}, plain},
+	} {
+		r := causedBy(checker.Step{Fault: "partition"})
+		r.Config.Timing, r.Config.Durations = c.timing, []report.Duration{c.drift}
+		if got := leadCause(r); got != c.want {
+			t.Errorf("%s, %+v: got %q", c.timing, c.drift, got)
+		}
+	}
+}
+
+func TestCauseSaysOnceThatItsFaultMustLast(t *testing.T) {
+	for _, fault := range []checker.Step{{Fault: "partition"}, {Fault: "loss", Roles: []string{"all-keep-alives"}}} {
+		r := causedBy(fault)
+		r.OnlyIf = "the fault lasts until the session expires"
+		if got := leadCause(r); strings.Count(got, "session") != 1 {
+			t.Error(got)
+		}
+	}
+}

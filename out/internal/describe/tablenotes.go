@@ -41,10 +41,10 @@ func libraryNotes(m *report.Matrix) (notes []string) {
 
 // verdictLimits returns the notes that keep a reader from taking an UNSAFE or a SAFE for more than it is.
 func verdictLimits(f form, m *report.Matrix) (notes []string) {
-	anyLength := "A pause or delay may last any time, so it can outlast a lease or session. To check yours, run a second table with --job-time, and --pause or --delay."
+	anyLength := "A pause, delay or loss of messages may last any time, so it can outlast a lease or session. To check yours, run a second table with --job-time, and --pause or --delay."
 	onlyStorage := "Fencing protects only storage. Even in a SAFE cell, two clients may both act as holder" + happensTwice + "."
 	if f == brief {
-		anyLength = "A pause or delay may outlast any lease. To check yours, use --pause or --delay with --job-time."
+		anyLength = "A pause, delay or loss may outlast any lease. To check yours, use --pause or --delay with --job-time."
 		onlyStorage = "Fencing protects only storage" + happensTwice + "."
 	}
 
