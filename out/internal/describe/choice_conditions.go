@@ -83,8 +83,8 @@ func commonZeros(m *report.Matrix) (zeros report.Defaults) {
 		}
 	}
 	for _, sameFlag := range groupBy(all, func(d report.Default) string { return d.Flag }) {
-		if every(sameFlag, report.Default.IsAbsence) { // the shortest wording rules out the most
-			zeros = append(zeros, slices.MinFunc(sameFlag, func(a, b report.Default) int { return len(a.Text) - len(b.Text) }))
+		if len(sameFlag) == 1 && sameFlag[0].IsAbsence() {
+			zeros = append(zeros, sameFlag[0])
 		}
 	}
 	return zeros
@@ -99,8 +99,7 @@ func withEachDefault(conditions []report.Condition, stated report.Defaults) (all
 			continue
 		}
 		for _, d := range *condition.Defaults {
-			isStated := slices.ContainsFunc(stated, func(other report.Default) bool { return other.Flag == d.Flag })
-			if !d.IsLease && !isStated {
+			if !d.IsLease && !slices.Contains(stated, d) {
 				all = append(all, report.Assumed(report.Defaults{d}.String(), ""))
 			}
 		}

@@ -147,8 +147,10 @@ func lostUpdate(job *report.ReadingJob) string {
 	if job.Flags == "" {
 		return "A job that reads first can lose an update (--workload rmw)."
 	}
-	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
+	return "A job that reads first can lose an update. " + fenceReads(job)
 }
+
+func fenceReads(job *report.ReadingJob) string { return "Fence the job's reads (" + job.Flags + ")." }
 
 // risksOutside lists the risks from the jobs and faults that a SAFE left out, the worst first, with a
 // heading.

@@ -332,11 +332,6 @@ func TestConcessionNamesEachFaultThatItCostsOnce(t *testing.T) {
 	}
 }
 
-func TestChoiceStatesTheWidestWordingOfAZero(t *testing.T) {
-	toStorage := report.Default{Flag: "travel", Value: "0s", Text: "latency to storage", IsZero: true}
-	wantLines(t, BriefTableOf(choiceOf(assuming(toStorage), assuming(noLatency))).Facts, "Assumes: no latency (--travel)")
-}
-
 func TestExplanationSaysWhyTheCheckOfAFixFails(t *testing.T) {
 	for _, isUnverified := range []bool{false, true} {
 		r := ttlReport("no-stale-write")
@@ -400,5 +395,16 @@ func TestCauseSaysOnceThatItsFaultMustLast(t *testing.T) {
 		if got := leadCause(r); strings.Count(got, "session") != 1 {
 			t.Error(got)
 		}
+	}
+}
+
+func TestThresholdStatesTheLostUpdateOnce(t *testing.T) {
+	tolerances := &report.Tolerances{
+		Request:  ttlReport(),
+		Exposure: &report.Exposure{Reading: &report.ReadingJob{Outcome: report.Breaks, Flags: "--reads fenced"}},
+	}
+	got := strings.Join(slices.Concat(unsafeList(brief, tolerances).Items, lines(toleranceFix(tolerances))), "\n")
+	if strings.Count(got, "update") != 1 || !strings.Contains(got, "--reads fenced") {
+		t.Error(got)
 	}
 }
