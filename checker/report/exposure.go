@@ -234,6 +234,8 @@ type Fix struct {
 	FailsAssertion bool
 	// Unverified says that Command is not known to be SAFE.
 	Unverified bool
+	// FailsWith says why, if Command finds a harm behind one of its defaults. Otherwise it is nil.
+	FailsWith *HiddenHarm
 
 	// Keeps holds the request's requirements if Command has them, and passes with them.
 	Keeps Requirements
@@ -342,4 +344,10 @@ type Renewal struct {
 	Lease   string
 	Session bool   // the product calls its lease a session
 	Every   string // between renewals; empty if the lock does not renew
+}
+
+// A HiddenHarm is a violation that takes other values than a check's defaults.
+type HiddenHarm struct {
+	Flags    string // "--clients 3"
+	Property string
 }

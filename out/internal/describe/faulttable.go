@@ -220,9 +220,7 @@ func faultTableNotes(e *report.Explanation) (facts Facts) {
 
 	if fix := exposure.Fix; fix != nil {
 		facts = facts.With("Fix", fixText(fix, true))
-		if fix.Unverified && fix.Leaves != "" { // otherwise the table shows what remains
-			facts = facts.With("Even so", prose.Sentence(wording(r, fix.Leaves).Fails))
-		}
+		facts = facts.With("Even so", hiddenHarm(r)) // the table shows what else remains
 		facts = facts.WithCommands("Code", Recipes(r)...)
 	} else if broken := breaking(exposure.Faults); len(broken) > 0 {
 		facts = facts.With("Fix", noFix(r, exposure.Property, broken))

@@ -332,13 +332,15 @@ func TestConcessionNamesEachFaultThatItCostsOnce(t *testing.T) {
 	}
 }
 
-func TestExplanationSaysWhyTheCheckOfAFixFails(t *testing.T) {
-	for _, isUnverified := range []bool{false, true} {
+func TestFixSaysWhyItsCheckFails(t *testing.T) {
+	for _, harm := range []*report.HiddenHarm{nil, {Flags: "--clients 3", Property: "no-stale-write"}} {
 		r := ttlReport("no-stale-write")
-		r.Exposure = &report.Exposure{Fix: &report.Fix{Title: "fence writes", Leaves: "no-lost-update", Unverified: isUnverified}}
-		got := strings.Join(lines(faultTableNotes(&report.Explanation{Report: r, Sets: &report.FaultSets{}})), "\n")
-		if strings.Contains(got, "Even so") != isUnverified {
-			t.Errorf("unverified %t:\n%s", isUnverified, got)
+		r.Exposure = &report.Exposure{Fix: &report.Fix{Title: "fence writes", FailsWith: harm}}
+		for _, facts := range []Facts{fixFacts(r), faultTableNotes(&report.Explanation{Report: r, Sets: &report.FaultSets{}})} {
+			got := strings.Join(lines(facts), "\n")
+			if strings.Contains(got, "Even so: With --clients 3, an old holder") != (harm != nil) {
+				t.Errorf("%+v:\n%s", harm, got)
+			}
 		}
 	}
 }

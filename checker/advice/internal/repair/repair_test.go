@@ -231,17 +231,14 @@ func TestFixOfAQueueNamesItsToken(t *testing.T) {
 func TestFixOfAUsersModelHasTheVerdictOfItsCheck(t *testing.T) {
 	starter := string(plantest.Must(fs.ReadFile(specs.ShortModels(), "starter/starter.murphi")))
 	const fence = "if READS = fenced then newest := token[c]; end;"
-	for _, c := range []struct {
-		fence, flags, want string
-		isVerified         bool
-	}{
-		{fence, "", "--fencing", true},
-		{"", "", "--fencing, leaves no-lost-update", false},
-		{"", "workload=write", "--fencing", true},
+	for _, c := range []struct{ fence, flags, want string }{
+		{fence, "", "<nil>"},
+		{"", "", "&{--reads fenced --workload rmw no-lost-update}"},
+		{"", "workload=write", "<nil>"},
 	} {
-		r := advise(t, plantest.Text(starter, fence, c.fence), "faults=pause=1 "+c.flags)
-		if got := fixOf(r); got != c.want || r.Exposure.Fix.Unverified == c.isVerified {
-			t.Errorf("%q %s: got %s, %+v", c.fence, c.flags, got, r.Exposure.Fix)
+		fix := advise(t, plantest.Text(starter, fence, c.fence), "faults=pause=1 "+c.flags).Exposure.Fix
+		if fix.Flags != "--fencing" || fmt.Sprint(fix.FailsWith) != c.want || fix.Unverified != (fix.FailsWith != nil) {
+			t.Errorf("%q %s: got %+v, which fails with %v", c.fence, c.flags, fix, fix.FailsWith)
 		}
 	}
 }
