@@ -234,7 +234,7 @@ type Fix struct {
 	FailsAssertion bool
 	// Unverified says that Command is not known to be SAFE.
 	Unverified bool
-	// FailsWith says why, if Command finds a harm behind one of its defaults. Otherwise it is nil.
+	// FailsWith is the harm that Command finds behind one of its defaults, or nil.
 	FailsWith *HiddenHarm
 
 	// Keeps holds the request's requirements if Command has them, and passes with them.

@@ -117,7 +117,11 @@ func TestSafeNamesTheOutagesThatRemain(t *testing.T) {
 		}
 		var risks []string
 		for _, risk := range r.Requirements[0].Outage.Risks {
-			if risks = append(risks, string(risk.Kind)+" "+risk.From+" "+risk.Option); !slices.Contains(r.Caveats, risk.String()) {
+			risks = append(risks, string(risk.Kind)+" "+risk.From+" "+risk.Option)
+			statesRisk := func(caveat string) bool {
+				return strings.Contains(caveat, "(--outage-kind "+string(risk.Kind)+")") && strings.Contains(caveat, risk.Advice)
+			}
+			if !slices.ContainsFunc(r.Caveats, statesRisk) {
 				t.Errorf("%s: no caveat says %q", c.name, risk)
 			}
 		}

@@ -50,7 +50,7 @@ func TestCoreTableFitsTheLastScreen(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	terminal := onTerminal(t, "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing")
 	requireOrder(t, lastScreen(terminal), "what happens", "Only zkqueue-fencing", "See why")
-	requireOrder(t, strings.Join(strings.Fields(terminal), " "), "within the lease, except in the row for a job over the lease", "add --job-time")
+	requireOrder(t, strings.Join(strings.Fields(terminal), " "), "within the lease, except in the row for a job over the lease", "with --job-time")
 }
 
 func TestInitAndItsGateEndWithWhatToDo(t *testing.T) {

@@ -115,7 +115,7 @@ func unrepairedFlaw(r *report.Report) string {
 		return ""
 	}
 	fix := r.Exposure.Fix
-	verifiesAll := r.Command != "" && !fix.Unverified && fix.Leaves == "" && !fix.RestUndecided && fix.Selects == nil
+	verifiesAll := r.Command != "" && !fix.Unverified && hiddenHarm(r) == "" && fix.Leaves == "" && !fix.RestUndecided && fix.Selects == nil
 	if verifiesAll {
 		return "This does not repair finding 2, so Verify still fails."
 	}

@@ -335,12 +335,15 @@ func TestConcessionNamesEachFaultThatItCostsOnce(t *testing.T) {
 func TestFixSaysWhyItsCheckFails(t *testing.T) {
 	for _, harm := range []*report.HiddenHarm{nil, {Flags: "--clients 3", Property: "no-stale-write"}} {
 		r := ttlReport("no-stale-write")
-		r.Exposure = &report.Exposure{Fix: &report.Fix{Title: "fence writes", FailsWith: harm}}
+		r.Exposure = &report.Exposure{Fix: &report.Fix{Title: "fence writes", Command: "ttl --fencing", FailsWith: harm}}
 		for _, facts := range []Facts{fixFacts(r), faultTableNotes(&report.Explanation{Report: r, Sets: &report.FaultSets{}})} {
 			got := strings.Join(lines(facts), "\n")
 			if strings.Contains(got, "Even so: With --clients 3, an old holder") != (harm != nil) {
 				t.Errorf("%+v:\n%s", harm, got)
 			}
+		}
+		if got := strings.Join(lines(fixFacts(r)), "\n"); strings.Contains(got, "Verify") != (harm == nil) {
+			t.Errorf("%+v:\n%s", harm, got)
 		}
 	}
 }

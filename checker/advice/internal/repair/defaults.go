@@ -25,7 +25,6 @@ func (s *Search) tryDefaults(ctx context.Context, fix *report.Fix) {
 		return
 	}
 	if violated := (plan.Answer{Result: res}).Violated(); violated != nil {
-		fix.Unverified = true
 		fix.FailsWith = &report.HiddenHarm{Flags: res.Varied.Flags, Property: violated[0]}
 	}
 }

@@ -237,7 +237,7 @@ func TestFixOfAUsersModelHasTheVerdictOfItsCheck(t *testing.T) {
 		{"", "workload=write", "<nil>"},
 	} {
 		fix := advise(t, plantest.Text(starter, fence, c.fence), "faults=pause=1 "+c.flags).Exposure.Fix
-		if fix.Flags != "--fencing" || fmt.Sprint(fix.FailsWith) != c.want || fix.Unverified != (fix.FailsWith != nil) {
+		if fix.Flags != "--fencing" || fmt.Sprint(fix.FailsWith) != c.want {
 			t.Errorf("%q %s: got %+v, which fails with %v", c.fence, c.flags, fix, fix.FailsWith)
 		}
 	}
