@@ -196,6 +196,11 @@ func (r OutageRisk) condition() string {
 	return r.Kind.Clause() + " (--outage-kind " + string(r.Kind) + ")"
 }
 
+// Caveat returns the risk as the caveat of a requirement that is met.
+func (r OutageRisk) Caveat() Caveat {
+	return Caveat{Kind: CaveatUntested, Text: r.String(), Problem: r.problem(r.condition()), Advice: r.Advice}
+}
+
 // AlikeRisks groups the risks that differ only in their kind, so that one sentence can state each group.
 func AlikeRisks(risks []OutageRisk) (groups [][]OutageRisk) {
 	for _, risk := range risks {
@@ -211,7 +216,7 @@ func AlikeRisks(risks []OutageRisk) (groups [][]OutageRisk) {
 	return groups
 }
 
-// RiskCaveats returns the risks as the caveats of a requirement that is met.
+// RiskCaveats returns one [OutageRisk.Caveat] for each group of [AlikeRisks], which names all its kinds.
 func RiskCaveats(risks []OutageRisk) (all CaveatList) {
 	for _, group := range AlikeRisks(risks) {
 		var conditions []string
@@ -219,7 +224,9 @@ func RiskCaveats(risks []OutageRisk) (all CaveatList) {
 			conditions = append(conditions, risk.condition())
 		}
 		first, kinds := group[0], phrase.Or(conditions)
-		all = append(all, Caveat{Kind: CaveatUntested, Text: first.Text(kinds), Problem: first.problem(kinds), Advice: first.Advice})
+		caveat := first.Caveat()
+		caveat.Text, caveat.Problem = first.Text(kinds), first.problem(kinds)
+		all = append(all, caveat)
 	}
 	return all
 }
