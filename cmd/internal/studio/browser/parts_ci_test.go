@@ -120,7 +120,7 @@ func TestCodeAndLessons(t *testing.T) {
 	b.click(`[data-claim="ttl-60-61"] button`)
 	b.exists(".claim.right")
 	b.click(`[data-claim="ttl-60-61"] button:last-child`)
-	b.says("#advice", "can last 61s")
+	b.says("#advice", "--max-pause 61s --ttl 60s")
 	b.verdict("unsafe")
 }
 
