@@ -34,18 +34,33 @@ func descendants(pid int) []int {
 	return all
 }
 
-// CPU returns how long the command's live threads have run, and waited for a CPU, in total.
-func (p *Process) CPU() (running, waiting time.Duration) {
+// eachThread tells visit how long each live thread of the command has run, and waited for a CPU.
+func (p *Process) eachThread(visit func(thread string, ran, waited time.Duration)) {
 	for _, pid := range descendants(p.supervisor) {
 		for _, thread := range threads(pid) {
 			text, _ := os.ReadFile(thread + "/schedstat")
 			var ran, waited time.Duration
 			if _, err := fmt.Sscan(string(text), &ran, &waited); err == nil {
-				running, waiting = running+ran, waiting+waited
+				visit(thread, ran, waited)
 			}
 		}
 	}
+}
+
+// CPU returns how long the command's live threads have run, and waited for a CPU, in total.
+func (p *Process) CPU() (running, waiting time.Duration) {
+	p.eachThread(func(_ string, ran, waited time.Duration) {
+		running += ran
+		waiting += waited
+	})
 	return running, waiting
+}
+
+// CPUWaits returns how long each live thread of the command has waited for a CPU.
+func (p *Process) CPUWaits() map[string]time.Duration {
+	waits := map[string]time.Duration{}
+	p.eachThread(func(thread string, _, waited time.Duration) { waits[thread] = waited })
+	return waits
 }
 
 // CPUWait returns how long the command's live threads have waited for a CPU in total.

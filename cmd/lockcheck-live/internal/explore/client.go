@@ -41,6 +41,8 @@ type client struct {
 	cpuWait       time.Duration  // since then
 
 	cpuWaitAtAcquire time.Duration // the total; see watchRenewals
+
+	stalls cpuStalls // since it was told to acquire
 }
 
 func (c *client) holds() bool { return c.phase == holding || c.phase == renewing }
@@ -50,6 +52,8 @@ func (c *client) acquires() bool { return c.phase == acquiring || c.phase == wai
 func (c *client) names(data []byte) bool { return bytes.Contains(data, []byte(c.lock)) }
 
 func (c *client) busy() bool { return c.phase != idle && c.phase != finished }
+
+func (c *client) usesLock() bool { return c.phase != starting && c.busy() }
 
 func (r *run) relies(c *client) bool { return c.holds() && !c.lost && r.now() < c.until }
 
@@ -62,6 +66,7 @@ func (r *run) enter(c *client, p phase) { c.phase, r.progress = p, r.now() }
 func (r *run) acquire(c *client, p phase) {
 	if c.phase == idle {
 		r.watchRenewals(c)
+		r.sampleCPU(c)
 		r.log(c, toldAcquire, c.name+" is told to acquire")
 		r.enter(c, p)
 		c.process.Tell(command.Acquire)
@@ -87,6 +92,7 @@ func (r *run) renew(c *client) {
 // work tells a holder to renew or release when that is due.
 func (r *run) work(c *client) {
 	r.measureCPUWait(c)
+	r.watchCPU(c)
 	switch {
 	case c.phase == starting:
 		r.watchStart(c)
@@ -179,6 +185,7 @@ func (r *run) apply(c *client, m command.Message) error {
 		c.lost = true
 		r.enter(c, holding)
 	case m.Word == command.Released && c.phase == releasing:
+		r.sampleCPU(c)
 		r.log(c, released, c.name+" has released")
 		r.enter(c, finished)
 	case m.Word == command.Lost && c.acquires() && r.find(c.name, lostEarly) == nil:

@@ -15,6 +15,7 @@ type network struct {
 	began   *event
 	second  *event // the start of the fault that follows
 	active  bool
+	ended   time.Duration  // when it was last active, or 0
 	refused [MaxNodes]bool // servers to which A's connections fail since a response was lost
 	over    bool           // no fault may start any more, because nothing would end it
 
@@ -285,6 +286,7 @@ func (r *run) heal() {
 		return
 	}
 	n.active = false
+	n.ended = r.now()
 	n.over = true
 	r.progress = r.now()
 

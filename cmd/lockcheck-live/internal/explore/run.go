@@ -39,6 +39,7 @@ type run struct {
 	err          error  // ends the whole test
 	failure      error  // the command failed without a fault, which load can cause too
 	inconclusive string // why the run shows less than it should
+	stall        string // the first sign that a server was slow, or that a request timed out without a fault
 	unreached    bool   // A did not get into the state that the second fault or the rival needs
 	stuck        *event // a call that did not return
 }
@@ -60,7 +61,7 @@ func (t *tester) leases(n float64) time.Duration { return time.Duration(n * floa
 // takes seconds with some libraries, whatever the lease.
 func (t *tester) patience() time.Duration { return max(t.leases(5), 10*time.Second) }
 
-func (r *run) disturbed() bool { return r.lag > r.leases(0.2) }
+func (r *run) disturbed() bool { return r.lag > r.leases(tolerableStall) }
 
 func (r *run) aborted() bool { return r.err != nil || r.failure != nil }
 
@@ -138,6 +139,7 @@ func (t *tester) execute(ctx context.Context, s Schedule, m matching, playing ch
 	}
 	defer func() { <-playing }()
 	r.lag = 0
+	r.stall = ""
 	r.play()
 	for _, c := range r.clients {
 		r.log(c, ended, "")

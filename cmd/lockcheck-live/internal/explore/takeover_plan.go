@@ -48,6 +48,7 @@ func (t *tester) learnTakeoverPoints(plain, contended, handover, crash, secondCr
 	own := *t
 	own.lexicon = detailedLexicon(plain, contended, handover, crash, secondCrash)
 	own.learnPoints(plain, contended, handover)
+	own.learnPromptShapes(plain, contended, handover, crash, secondCrash)
 
 	// Load can add a request to one run: a clean-up after a timeout, or even a takeover.
 	usual := own.lexicon.commonAttempts(plain.client("B"), contended.client("A"))

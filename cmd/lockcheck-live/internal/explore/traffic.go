@@ -14,6 +14,7 @@ type stream struct {
 	decoder *wire.Decoder
 	pending map[*wire.Message]*exchange // by request
 
+	last     *exchange // the latest request, while the connection is open
 	answered *exchange // the latest, whose response may be amended
 	withheld []byte    // see [wire.Part]
 
@@ -55,6 +56,7 @@ func (r *run) receive(c *client, node int, chunk proxy.Chunk) {
 		if chunk.Request {
 			c.lastClose = r.now()
 		}
+		r.watchClose(c, s, chunk.Request)
 		r.route(c, packet{Chunk: chunk, stream: s})
 		return
 	}
@@ -88,7 +90,7 @@ func (r *run) decodedPacket(c *client, s *stream, chunk proxy.Chunk, m *wire.Mes
 	case chunk.Request:
 		p.starts = &exchange{conn: chunk.Conn, node: s.node, request: []byte(m.Text), kind: m.Kind, keys: m.Keys, scripts: m.Scripts, ttl: m.TTL}
 		s.pending[m] = p.starts
-		r.recordRequest(c, p.starts)
+		r.recordRequest(c, s, p.starts)
 	case m.Amends:
 		if m.Request != nil && s.answered != nil {
 			s.answered.response = []byte(m.Text)
@@ -98,7 +100,7 @@ func (r *run) decodedPacket(c *client, s *stream, chunk proxy.Chunk, m *wire.Mes
 		p.answers.status = m.Status
 		s.answered = p.answers
 		delete(s.pending, m.Request)
-		r.recordResponse(c, p.answers, []byte(m.Text))
+		r.recordResponse(c, s, p.answers, []byte(m.Text))
 	default:
 		p.starts = &exchange{conn: chunk.Conn, node: s.node, response: []byte(m.Text)}
 	}
@@ -116,10 +118,10 @@ func (r *run) guessPacket(c *client, s *stream, chunk proxy.Chunk) packet {
 	case chunk.Request:
 		s.current = &exchange{conn: chunk.Conn, node: s.node, request: chunk.Data}
 		p.starts = s.current
-		r.recordRequest(c, p.starts)
+		r.recordRequest(c, s, p.starts)
 	case x != nil && x.response == nil:
 		p.answers = x
-		r.recordResponse(c, x, chunk.Data)
+		r.recordResponse(c, s, x, chunk.Data)
 	case x != nil && !continues:
 		p.starts = &exchange{conn: chunk.Conn, node: s.node, response: chunk.Data, handshake: x.handshake}
 	}
@@ -130,7 +132,8 @@ func (r *run) guessPacket(c *client, s *stream, chunk proxy.Chunk) packet {
 	return p
 }
 
-func (r *run) recordRequest(c *client, x *exchange) {
+func (r *run) recordRequest(c *client, s *stream, x *exchange) {
+	s.last = x
 	x.phase, x.sent = c.phase, r.now()
 	c.classifier.classify(x)
 	c.exchanges = append(c.exchanges, x)
@@ -145,8 +148,9 @@ func (r *run) recordRequest(c *client, x *exchange) {
 	}
 }
 
-func (r *run) recordResponse(c *client, x *exchange, response []byte) {
+func (r *run) recordResponse(c *client, s *stream, x *exchange, response []byte) {
 	x.response, x.answered = response, r.now()
+	r.watchResponse(c, s, x)
 	if x.novel() {
 		c.activity.restart(r.now())
 	}

@@ -3,7 +3,6 @@ package explore
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -153,6 +152,8 @@ func (tr *trial) findProblem() string {
 		return r.overload()
 	case r.failure != nil:
 		return r.failure.Error()
+	case r.stalled() != "" && !tr.witnessed(MutualExclusion) && !tr.witnessed(NoWrongRelease):
+		return r.stalled()
 	case r.stuck != nil && tr.schedule.fault != "" && !r.network.hit():
 		return "before the fault, " + r.stuck.text
 	case r.rival == rivalCameFirst:
@@ -184,7 +185,7 @@ func (tr *trial) findProblem() string {
 }
 
 func (r *run) overload() string {
-	return fmt.Sprintf("the machine stalled the test for %s; use a longer --lease or fewer --jobs", seconds(r.lag))
+	return "the machine stalled the test for " + seconds(r.lag) + relieveLoad
 }
 
 func (r *run) explainExpiredGrant(c *client) string {
@@ -198,12 +199,12 @@ func (r *run) explainExpiredGrant(c *client) string {
 // missed reports whether a run that went well never came to the point of its fault.
 func (tr *trial) missed() bool {
 	r := tr.run
-	return tr.schedule.fault != "" && (!r.network.hit() || r.unreached) && !r.disturbed() && r.failure == nil && r.stuck == nil
+	return tr.schedule.fault != "" && (!r.network.hit() || r.unreached) && r.keptTiming() && r.failure == nil && r.stuck == nil
 }
 
 // refusesLease reports whether the command failed with the schedule's own lease.
 func (tr *trial) refusesLease() bool {
-	return tr.schedule.lease > 0 && tr.run.failure != nil && !tr.run.disturbed()
+	return tr.schedule.lease > 0 && tr.run.failure != nil && tr.run.keptTiming()
 }
 
 func (tr *trial) progress(finished, planned int) Progress {

@@ -302,7 +302,7 @@ func (r *run) operate(action func() error) {
 }
 
 func lateProbe(holder, rival *client) string {
-	return holder.name + " stopped relying on the lock before " + rival.name + " had tried to acquire it; use a longer --lease or fewer --jobs"
+	return holder.name + " stopped relying on the lock before " + rival.name + " had tried to acquire it" + relieveLoad
 }
 
 // probe lets C try while B holds. If A has harmed B's grant, C acquires beside B.

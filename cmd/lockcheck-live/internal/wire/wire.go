@@ -126,6 +126,12 @@ func (d *Decoder) Decode(fromClient bool, chunk []byte) []Part {
 	return parts
 }
 
+// MayAwaitTransaction reports whether a request may wait for a transaction that another connection keeps open.
+func (d *Decoder) MayAwaitTransaction() bool {
+	_, isSQL := d.protocol.(*postgres)
+	return isSQL || d.protocol == nil
+}
+
 var redisStart = regexp.MustCompile(`^\*\d+\r\n`)
 
 func (d *Decoder) recognize(start []byte) protocol {
