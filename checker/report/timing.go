@@ -19,6 +19,9 @@ type Margin struct {
 	// BrokenBy lists other faults of the check that break the lock without Fault, so that no value is safe.
 	// It has a comma between them.
 	BrokenBy string
+	// Spares is the property that the check violates first, if that holds with FirstUnsafe. No value is safe
+	// only because of another one.
+	Spares string
 
 	Adds  bool   // LastSafe is close to zero, because repeated faults add up
 	Below string // LastSafe rounded down to fewer digits

@@ -93,7 +93,7 @@ func AddMargin(ctx context.Context, p *plan.Plan, r *report.Report) error {
 		return nil
 	}
 
-	err := cmp.Or(searchMargin(ctx, p, r.Margin, d, r.Result.Verdict), addOtherCause(ctx, p, r.Margin))
+	err := cmp.Or(searchMargin(ctx, p, r.Margin, d, r.Result.Verdict), addOtherCause(ctx, p, r.Margin), addSpared(ctx, p, r))
 	if r.Margin.Fault == "delay" && r.Margin.LastSafe != "" {
 		caveat.NoteDelayLimit(&p.Config, r)
 	}

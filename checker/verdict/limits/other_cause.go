@@ -8,7 +8,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/budget"
+	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 )
 
@@ -16,8 +18,7 @@ import (
 // break the lock without it. The margin would otherwise blame a fault that may be harmless.
 func addOtherCause(ctx context.Context, p *plan.Plan, m *report.Margin) error {
 	others := slices.DeleteFunc(slices.Clone(p.Settings.Faults), func(f murphi.FaultBudget) bool { return f.Kind == m.Fault })
-	hasNoSafeSize := m.LastSafe == "" && m.FirstUnsafe != ""
-	if !hasNoSafeSize || len(others) == 0 {
+	if !hasNoSafeSize(m) || len(others) == 0 {
 		return nil
 	}
 
@@ -45,3 +46,22 @@ func addOtherCause(ctx context.Context, p *plan.Plan, m *report.Margin) error {
 	}
 	return nil
 }
+
+// addSpared sets r.Margin.Spares if no size of the fault is safe, although the smallest does not do the
+// result's own harm. The margin would otherwise seem to say that no limit prevents that.
+func addSpared(ctx context.Context, p *plan.Plan, r *report.Report) error {
+	m, shown := r.Margin, r.Violation()
+	if !hasNoSafeSize(m) || shown == nil || !words.LosesData(shown.Name) || len(p.Properties) < 2 {
+		return nil
+	}
+	change := plan.Change{Task: "the smallest fault", Safety: true, Advisory: true, Properties: []string{shown.Name}}
+	change = change.Under(&p.Config, murphi.FaultList(p.Settings.Faults))
+	change.Durations = subject.Merged(change.Durations, map[string]string{m.Flag: m.FirstUnsafe})
+	answer := p.Try(ctx, change, plan.Effort{Budget: budget.HarmOfSettings, First: true})
+	if answer.Holds(shown.Name) {
+		m.Spares = shown.Name
+	}
+	return checker.Bug(answer.Err)
+}
+
+func hasNoSafeSize(m *report.Margin) bool { return m.LastSafe == "" && m.FirstUnsafe != "" }

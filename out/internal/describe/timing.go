@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -49,6 +50,8 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	}
 	name := strings.ReplaceAll(m.Fault, "-", " ")
 	switch {
+	case m.Spares != "":
+		return fmt.Sprintf("A limit on the %s can prevent this harm, but not every other. To find that limit, add --property %s.", name, m.Spares)
 	case m.BrokenBy != "":
 		var causes []string
 		for kind := range strings.SplitSeq(m.BrokenBy, ",") {
@@ -126,10 +129,11 @@ func headlineHasTimeToStop(r *report.Report) bool {
 	return ifLeaderStops(r) != "" && headlineHasAssumptions(r)
 }
 
-// marginBesideHeadline is the [MarginText] of an answer. If the headline has the leader's time to stop, it
-// names the unsafe length in place of the safe ones, because only that holds however soon the leader stops.
+// marginBesideHeadline is the [MarginText] of an answer, unless that would seem to contradict the headline.
+// It then names the unsafe length in place of the safe ones. That holds however soon a leader stops.
 func marginBesideHeadline(r *report.Report) string {
-	if !headlineHasTimeToStop(r) || !marginAssumesInstantStop(r) {
+	differsInTimeToStop := headlineHasTimeToStop(r) && marginAssumesInstantStop(r)
+	if !differsInTimeToStop && !isAtMargin(r) {
 		return MarginText(r)
 	}
 	m := r.Margin
@@ -139,6 +143,16 @@ func marginBesideHeadline(r *report.Report) string {
 		unsafe = prose.Noun(2, name) + " of " + m.FirstUnsafe + " each are unsafe"
 	}
 	return prose.Sentence(withLease(r.Renewal) + unsafe)
+}
+
+// isAtMargin reports whether a SAFE is for a length that is not under its limit, since that is rounded down.
+func isAtMargin(r *report.Report) bool {
+	if r.Result.Verdict != checker.Safe || !r.HasSafeLimit() || r.Margin.FirstUnsafe == "" {
+		return false
+	}
+	checked, errChecked := time.ParseDuration(r.Margin.Value)
+	limit, errLimit := time.ParseDuration(r.Margin.Below)
+	return cmp.Or(errChecked, errLimit) == nil && checked >= limit
 }
 
 // marginAssumesInstantStop reports whether the [MarginText] of a report ends in [stopsAtOnce].
@@ -217,7 +231,9 @@ func workTimeText(r *report.Report) string {
 	hasNoLimit := !r.Work.Undecided && r.Work.FirstUnsafe == "" && r.Work.Flag != "shutdown"
 	isRenewed := r.Renewal != nil && r.Renewal.Every != ""
 	if hasNoLimit && isRenewed {
-		if marginNamesJobTime(r) { // this would seem to deny that condition
+		// A note on an ignored --job-time says the same, and this would seem to deny a condition of the margin.
+		ignoresJobTime := slices.ContainsFunc(r.CaveatList, func(c report.Caveat) bool { return c.ID == "--job-time" })
+		if ignoresJobTime || marginNamesJobTime(r) {
 			return ""
 		}
 		return "This SAFE holds for a job of any length."
