@@ -236,6 +236,9 @@ type Fix struct {
 	Unverified bool
 	// FailsWith is the harm that Command finds behind one of its defaults, or nil.
 	FailsWith *HiddenHarm
+	// UndecidedWith names what those searches tried if they ended sooner than those of Command, which
+	// may yet fail: "3 clients".
+	UndecidedWith []string
 
 	// Keeps holds the request's requirements if Command has them, and passes with them.
 	Keeps Requirements

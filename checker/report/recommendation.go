@@ -60,6 +60,8 @@ type Recommendation struct {
 
 	// Concession is nil unless only lockcheck's own conditions rule out all settings.
 	Concession *Concession
+	// ConcessionUndecided says that the search for one ended early.
+	ConcessionUndecided bool
 }
 
 // Concession holds settings that meet the user's requirements, but not a condition that every

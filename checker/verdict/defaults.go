@@ -22,14 +22,10 @@ type requestDefault struct {
 
 // defaults are in the order in which they are searched. A violation behind one of them is the verdict,
 // whereas a long job gives a gap. A search that runs out leaves a [checker.Shortfall].
-var defaults = slices.Concat(modelDefaults, []requestDefault{
-	{triesStuckLock, searchStuckLock}, // unless --property
-})
-
-// modelDefaults are those that are parameters of the model.
-var modelDefaults = []requestDefault{
+var defaults = []requestDefault{
 	{TriesThirdClient, searchThirdClient}, // unless --clients
 	{hidesFencedReads, searchFencedReads}, // unless --workload
+	{triesStuckLock, searchStuckLock},     // unless --property
 }
 
 // jobTime comes after those, unless the request has --job-time.

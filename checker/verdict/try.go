@@ -39,10 +39,10 @@ func Try(ctx context.Context, p *plan.Plan, limits request.Limits, extent Extent
 	return Trial{plan.Answer{Result: r.Result, Plan: p}, func(context.Context) *report.Report { return r }}, nil
 }
 
-// TryDefaults holds the answer of an advice's search to the searches that [Check] adds for a third client and
-// for fenced reads. If one of them finds a violation, the result has that, and says so in Varied.
+// TryDefaults holds the answer of an advice's search to the searches that [Check] adds for a third client,
+// fenced reads and a stuck lock. If one of them finds a violation, the result has that.
 func TryDefaults(ctx context.Context, p *plan.Plan, res *checker.Result) (*checker.Result, error) {
-	d, err := searchBehind(ctx, draft{plan: p, res: res}, modelDefaults)
+	d, err := searchBehind(ctx, draft{plan: p, res: res}, defaults)
 	return d.res, err
 }
 

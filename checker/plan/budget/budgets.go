@@ -90,8 +90,8 @@ const (
 	SurveyWork = AdviceWork + LimitWork + ListWork // for a column of a table, or a list of tolerances
 )
 
-// FixDefaultsWork is the work for a third client and fenced reads in the fix of a user's model, apart from the
-// shared work. It is enough for a starter. A detailed spec would take seconds to use up their own budgets.
+// FixDefaultsWork is the work for the searches behind the defaults in the fix of a user's model, apart from the
+// shared work. A detailed spec would take seconds to use up their own budgets.
 const FixDefaultsWork = 300_000
 
 // The single searches for advice.

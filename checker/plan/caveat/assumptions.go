@@ -258,7 +258,7 @@ func (c check) defaultOf(d murphi.DurationSetting) report.Default {
 	case d.Flag == c.FlagOf("travel"):
 		described.Text = "a latency of up to " + d.Text
 	case d.Flag == "max-session-timeout":
-		described.Text = "the server allows a session of " + d.Text
+		described.Text = "the server allows sessions up to " + d.Text
 	}
 	return described
 }

@@ -322,7 +322,7 @@ func requirementTerms(f form, m *report.Matrix) (terms []Term) {
 		{"LATE", "a takeover can take that long"},
 		{"LOST", "the holder can lose the lock in an outage of the store of that length"},
 		{"NEVER", "a dead holder can block the others for good"},
-		{"none found", "no lease meets all your requirements"},
+		{"none found", "Settings says why"},
 		{"unknown", "no settings are known to pass"},
 	}, func(term Term) bool { return used[term.Word] })
 }

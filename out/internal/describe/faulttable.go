@@ -219,7 +219,7 @@ func faultTableNotes(e *report.Explanation) (facts Facts) {
 	facts = facts.With("Together", combinations(e))
 
 	if fix := exposure.Fix; fix != nil {
-		facts = facts.With("Fix", fixText(fix, true))
+		facts = facts.With("Fix", joined(fixText(fix, true), undecidedFix(fix)))
 		facts = facts.With("Even so", hiddenHarm(r)) // the table shows what else remains
 		facts = facts.WithCommands("Code", Recipes(r)...)
 	} else if broken := breaking(exposure.Faults); len(broken) > 0 {

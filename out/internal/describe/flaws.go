@@ -37,10 +37,10 @@ func FindingOf(index int, flaw report.Flaw) Finding {
 	case e == nil:
 	case e.Fix == nil:
 		f.Fix = noFix(r, r.Violation().Name, askedFaults(r))
-	case e.Fix.Misses.Flags() != nil:
-		f.Fix = joined(fixText(e.Fix, true), fixRequirements(e.Fix))
+	case e.Fix.Misses.Flags() != nil || hiddenHarm(r) != "":
+		f.Fix = joined(fixText(e.Fix, true), fixRequirements(e.Fix), hiddenHarm(r))
 	case !e.Fix.Unverified:
-		f.Fix = joined(fixText(e.Fix, false), fixRequirements(e.Fix), fixSize(e))
+		f.Fix = joined(fixText(e.Fix, false), fixRequirements(e.Fix), fixSize(e), undecidedFix(e.Fix))
 		if e.Fix.FailsAssertion {
 			f.Fix += " Verify fails until you have repaired finding 1 too."
 		}

@@ -413,3 +413,37 @@ func TestThresholdStatesTheLostUpdateOnce(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestEachFixSaysWhatTheSearchBehindItFoundOrLeftUndecided(t *testing.T) {
+	for want, fix := range map[string]report.Fix{
+		"Whether this fix works with 3 clients is undecided.": {UndecidedWith: []string{"3 clients"}},
+		"With --clients 3, an old holder":                     {FailsWith: &report.HiddenHarm{Flags: "--clients 3", Property: "no-stale-write"}},
+	} {
+		r := ttlReport("no-stale-write")
+		fix.Title, fix.Command = "fence writes", "ttl --fencing"
+		r.Exposure = &report.Exposure{Fix: &fix}
+		for _, facts := range []Facts{fixFacts(r), FindingOf(1, report.Flaw{Report: r}).Facts()} {
+			got := strings.Join(lines(facts), "\n")
+			if !strings.Contains(got, want) || strings.Contains(got, "Verify") != (fix.FailsWith == nil) {
+				t.Errorf("want %q:\n%s", want, got)
+			}
+		}
+	}
+}
+
+func TestUndecidedConcessionIsNamed(t *testing.T) {
+	tolerances := &report.Tolerances{Request: ttlReport(), Recommendation: &report.Recommendation{ConcessionUndecided: true}}
+	if got := strings.Join(lines(toleranceConditions(brief, tolerances)), "\n"); !strings.Contains(got, "Undecided: whether settings with less") {
+		t.Error(got)
+	}
+}
+
+func TestSafeAtItsRoundedLimitNamesTheUnsafeLength(t *testing.T) {
+	for checked, want := range map[string]string{"24.4s": "A pause under 24.5s is safe.", "24.5s": "A pause of 24.6s is unsafe.", "24.55s": "A pause of 24.6s is unsafe."} {
+		r := ttlReport()
+		r.Margin = &report.Margin{Fault: "pause", Budget: new(1), Value: checked, LastSafe: "24.59s", Below: "24.5s", FirstUnsafe: "24.6s"}
+		if got := marginBesideHeadline(r); got != want {
+			t.Errorf("%s: got %q", checked, got)
+		}
+	}
+}

@@ -23,13 +23,25 @@ const (
 
 // Remedy describes a repair and its effect on the violated property.
 func Remedy(m report.Remedy, property string) (Stops, string) {
+	return remedy(m, property, "SAFE")
+}
+
+// SafeRepair is the verdict of a repair's search. For a user's model, a check would also try another job and a third client.
+func SafeRepair(r *report.Report) string {
+	if r.Library {
+		return "SAFE"
+	}
+	return "SAFE for the same clients and job"
+}
+
+func remedy(m report.Remedy, property, safe string) (Stops, string) {
 	text := m.Flags
 	if m.Title != "" {
 		text += ": " + m.Title
 	}
 	switch {
 	case m.Verdict == checker.Safe:
-		return StopsIt, fmt.Sprintf("%s (re-checked: SAFE, %s states)", text, report.Number(m.States))
+		return StopsIt, fmt.Sprintf("%s (re-checked: %s, %s states)", text, safe, report.Number(m.States))
 	case m.NeedsFault:
 		return StopsIt, fmt.Sprintf("%s (re-checked: %s holds without faults; a fault still violates it)", text, property)
 	case m.Property == checker.Violated:
@@ -56,7 +68,7 @@ func Remedies(r *report.Report, property string) Facts {
 			continue
 		}
 		m.Flags = Spell(r, m.Flags)
-		stops, text := Remedy(m, property)
+		stops, text := remedy(m, property, SafeRepair(r))
 		groups[stops] = append(groups[stops], text)
 	}
 	return Facts{}.

@@ -63,7 +63,7 @@ func thresholdIn(f form, all *report.Tolerances) *Threshold {
 	except, _ := tolerancesExcept(t)
 	a.Warnings = slices.Concat(a.Warnings, headlineWarnings(t.Request), nonEmpty(except))
 
-	lock := Part{Sentences: nonEmpty(lockText(t.Request), defaultJobOfFigures(t.Request))}
+	lock := Part{Sentences: nonEmpty(lockText(t), defaultJobOfFigures(t.Request))}
 	if t.Unsafe {
 		lock.Facts = lock.Facts.WithCommands("See how", Command(t.Request))
 	}

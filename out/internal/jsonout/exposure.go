@@ -51,6 +51,13 @@ type (
 		Faults  []jsonEffect `json:"faults"`
 		Reading *jsonReading `json:"reading_job,omitempty"`
 		Misses  []string     `json:"misses,omitempty"`
+
+		FailsWith     *jsonHiddenHarm `json:"fails_with,omitempty"`
+		UndecidedWith []string        `json:"undecided_with,omitempty"`
+	}
+	jsonHiddenHarm struct {
+		Flags    string `json:"flags"`
+		Violated string `json:"violated"`
 	}
 	jsonOtherRepair struct {
 		Kind    report.RepairKind `json:"kind"`
@@ -115,7 +122,10 @@ func exposureOf(r *report.Report) *jsonExposure {
 		if fix.After != "" {
 			title = fix.After + ", and " + title
 		}
-		return &jsonFix{fix.Flags, title, fix.Command, effects(fix.Faults), readingOf(fix.Reading), fix.Misses.Flags()}
+		return &jsonFix{
+			Flags: fix.Flags, Title: title, Command: fix.Command, Faults: effects(fix.Faults), Reading: readingOf(fix.Reading),
+			Misses: fix.Misses.Flags(), FailsWith: hiddenHarmOf(fix.FailsWith), UndecidedWith: fix.UndecidedWith,
+		}
 	}
 	if e.Fix != nil {
 		j.Fix = repair(e.Fix)
@@ -127,6 +137,13 @@ func exposureOf(r *report.Report) *jsonExposure {
 		j.Other = &jsonOtherRepair{other.Kind, describe.OtherRepairText(other), other.Command, describe.OtherRepairRecipe(r.Exposure)}
 	}
 	return j
+}
+
+func hiddenHarmOf(harm *report.HiddenHarm) *jsonHiddenHarm {
+	if harm == nil {
+		return nil
+	}
+	return &jsonHiddenHarm{harm.Flags, harm.Property}
 }
 
 func readingOf(job *report.ReadingJob) *jsonReading {

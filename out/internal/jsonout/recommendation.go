@@ -62,7 +62,8 @@ type (
 		Remedy           *string      `json:"remedy"`
 		Risks            []jsonRisk   `json:"risks"`
 
-		Concession *jsonConcession `json:"concession,omitempty"`
+		Concession          *jsonConcession `json:"concession,omitempty"`
+		ConcessionUndecided bool            `json:"concession_undecided,omitempty"`
 	}
 	jsonOption struct {
 		Name     string  `json:"name"`
@@ -123,6 +124,7 @@ func recommendationOf(r *report.Recommendation) *jsonRecommendation {
 		Settings: optionsOf(r.Settings), Figures: []jsonFigure{}, NoLongerSurvived: append([]string{}, r.NoLongerSurvived...),
 		Varied: append([]string{}, r.Varied...), Fixed: append([]string{}, r.Fixed...), Remedy: Optional(r.Remedy.Advice), Risks: risksOf(r.Risks),
 	}
+	j.ConcessionUndecided = r.ConcessionUndecided
 	if c := r.Concession; c != nil {
 		j.Concession = &jsonConcession{c.Headroom, c.Partition, optionsOf(c.Settings), c.Command, c.NoLongerSurvived}
 	}

@@ -449,3 +449,11 @@ func TestOnlyNewSettingsOfAUsersModelAreConfirmed(t *testing.T) {
 		equal(t, name, confirmTakeover(e, &c.r) != nil, fmt.Sprint(c.want))
 	}
 }
+
+func TestConcessionWhoseSearchEndedEarlyIsUndecided(t *testing.T) {
+	e := evaluatorOf(t, "k8s pause=3s max-failover=10s")
+	e.undecided = true
+	r := requirementsOf(e.lock)
+	equal(t, "error", concede(e, r), "<nil>")
+	equal(t, "concession, undecided", []any{r.Concession, r.ConcessionUndecided}, "[<nil> true]")
+}

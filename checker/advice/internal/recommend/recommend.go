@@ -331,7 +331,7 @@ func addFigures(e *evaluator, chosen choice, r *report.Recommendation) error {
 	return nil
 }
 
-// concede sets r.Concession, if there is one.
+// concede sets r.Concession if there is one, or records that this is undecided.
 func concede(e *evaluator, r *report.Recommendation) error {
 	if !isAsked(r) {
 		return nil
@@ -346,6 +346,7 @@ func concede(e *evaluator, r *report.Recommendation) error {
 
 	chosen, concession := chooseWithConcession(e)
 	if concession == nil {
+		r.ConcessionUndecided = e.undecided
 		return nil
 	}
 	after, err := e.safety.Revised(e.before, e.trial(chosen).values)
@@ -353,6 +354,7 @@ func concede(e *evaluator, r *report.Recommendation) error {
 		return err
 	}
 	if after.Limit != nil { // the user could not judge the trade
+		r.ConcessionUndecided = true
 		return nil
 	}
 	concession.NoLongerSurvived = noLongerSurvived(e.before, after)

@@ -237,8 +237,26 @@ func TestFixOfAUsersModelHasTheVerdictOfItsCheck(t *testing.T) {
 		{"", "workload=write", "<nil>"},
 	} {
 		fix := advise(t, plantest.Text(starter, fence, c.fence), "faults=pause=1 "+c.flags).Exposure.Fix
-		if fix.Flags != "--fencing" || fmt.Sprint(fix.FailsWith) != c.want {
+		if fix.Flags != "--fencing" || fmt.Sprint(fix.FailsWith) != c.want || fix.UndecidedWith != nil {
 			t.Errorf("%q %s: got %+v, which fails with %v", c.fence, c.flags, fix, fix.FailsWith)
 		}
+	}
+}
+
+func TestFixOfATimedCheckSaysThatTheLockGetsStuck(t *testing.T) {
+	effort.SkipBelow(t, effort.Standard)
+	heartbeat := string(plantest.Must(fs.ReadFile(specs.ShortModels(), "starter/heartbeat.murphi")))
+	stuck := plantest.Text(heartbeat, "holds(c) & (TIMED | paused[c]", "holds(c) & phase[c] != idle & (TIMED | paused[c]")
+	fix := advise(t, stuck, "timed faults=pause=1,crash=1 max-pause=60s").Exposure.Fix
+	if fix.FailsWith == nil || fix.FailsWith.Property != "recoverable" {
+		t.Errorf("got %+v", fix)
+	}
+}
+
+func TestFixOfALargeModelSaysThatAThirdClientIsUndecided(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	fix := advise(t, plan.FromFS(specs.Files(), "etcd.murphi"), "").Exposure.Fix
+	if !slices.Contains(fix.UndecidedWith, "3 clients") || fix.FailsWith != nil {
+		t.Errorf("got %+v", fix)
 	}
 }

@@ -51,7 +51,7 @@ func describeValue(d murphi.DurationSetting) string {
 
 	isNounPhrase := d.Ann.Meaning != "" && !strings.HasPrefix(d.Ann.Meaning, "how ")
 	if !isNounPhrase {
-		return "--" + d.Flag + " " + value
+		return "--" + d.Flag + " " + value + " in this check"
 	}
 	return value + " for " + d.Ann.Meaning + " (--" + d.Flag + ")"
 }

@@ -15,6 +15,7 @@ func TestFixStatesTheDefaultsThatItReliesOn(t *testing.T) {
 		{"redis", "ttl=9s job-time=4s clock-jump=5.3s", watchdog + ", with 3s for the interval between renewals (--renew)"},
 		{"redis", "ttl=9s job-time=4s clock-jump=5.3s renewal=off renew=1s", watchdog},
 		{"redisson", "leaseTime=10s job-time=8s pause=3s", "omit leaseTime, and give its value to lockWatchdogTimeout"},
+		{"redlock", "nodes=3 ttl=10s faults=restart=1", "a restarted node stays down for longer than the longest TTL, with --away 10s in this check"},
 		{"redis", "pause=1m", "storage rejects stale fencing tokens"},
 	} {
 		var titles []string
