@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/cmd/lockcheck-live/internal/command"
+	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
 
@@ -61,6 +63,25 @@ func TestATimeoutThatNoFaultCausedIsInconclusive(t *testing.T) {
 		r.watchTimeout(a, redisStream(&c.x), c.closedAt)
 		if got := problemOf(r); strings.HasPrefix(got, "A gave up on a request") != c.want {
 			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestOnlyAClientThatClosesFirstHasGivenUp(t *testing.T) {
+	for want, closes := range map[bool][]proxy.Chunk{true: {{Request: true}}, false: {{}, {Request: true}}} {
+		r := renewalWithFault(loseRequest)
+		r.start = time.Now().Add(-500 * milli)
+		s := redisStream(&exchange{shape: "renew", sent: 300 * milli})
+		a := r.clients[0]
+		a.process = &command.Process{}
+		a.streams = map[*proxy.Conn]*stream{nil: s}
+		r.schedule.then = partition
+		r.network.second = r.network.began // it holds the chunks, which have no connection to go to
+		for _, chunk := range closes {
+			r.receive(a, 0, chunk)
+		}
+		if got := problemOf(r); strings.HasPrefix(got, "A gave up on a request") != want {
+			t.Errorf("%v: got %q", closes, got)
 		}
 	}
 }
