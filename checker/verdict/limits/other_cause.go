@@ -51,7 +51,9 @@ func addOtherCause(ctx context.Context, p *plan.Plan, m *report.Margin) error {
 // result's own harm. The margin would otherwise seem to say that no limit prevents that.
 func addSpared(ctx context.Context, p *plan.Plan, r *report.Report) error {
 	m, shown := r.Margin, r.Violation()
-	if !hasNoSafeSize(m) || shown == nil || !words.LosesData(shown.Name) || len(p.Properties) < 2 {
+	showsLostData := shown != nil && words.LosesData(shown.Name)
+	hasOtherProperties := len(p.Properties) > 1
+	if !hasNoSafeSize(m) || !showsLostData || !hasOtherProperties {
 		return nil
 	}
 	change := plan.Change{Task: "the smallest fault", Safety: true, Advisory: true, Properties: []string{shown.Name}}
