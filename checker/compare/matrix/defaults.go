@@ -40,7 +40,7 @@ func lackingFaultsGap(kinds []string) checker.Gap {
 	list := strings.Join(kinds, ",")
 	return checker.Gap{
 		Kind: checker.GapUntested,
-		Why:  "the model has no " + phrase.Or(kinds) + " fault, so that is not tested",
+		Why:  "the model has no " + phrase.Or(kinds) + " fault",
 		Fix:  "check this lock without " + list + " in --faults",
 	}
 }

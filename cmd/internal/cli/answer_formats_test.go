@@ -128,10 +128,13 @@ func TestClaimOfSafetyHasItsConditions(t *testing.T) {
 
 func TestThresholdOpensAlikeInATerminalAndInAPipe(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
+	// Only the long result lists the faults of the headline again, with their harm.
+	withoutHeadlineFaults := strings.NewReplacer(
+		"with the checked settings these can do harm a redis failover sentinel cluster a network partition", "also not safe")
 	for _, command := range []string{"threshold ttl --ttl 30s --job-time 5s", "threshold ttl --vary ttl --pause 10s"} {
 		brief, _, _ := strings.Cut(clitest.Run(t, strings.Fields(command+" --brief")...).Out, "\nMore ")
 		long := clitest.Run(t, strings.Fields(command)...).Out
-		if got, want := opening(t, "text", long), wordsOf(brief); got != want {
+		if got, want := withoutHeadlineFaults.Replace(opening(t, "text", long)), wordsOf(brief); got != want {
 			t.Errorf("%s:\npipe:     %s\nterminal: %s", command, got, want)
 		}
 	}

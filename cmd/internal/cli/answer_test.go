@@ -119,7 +119,11 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 			t.Fatal(err)
 		}
 		plain := flagsAndCommands.ReplaceAllString(strings.Join(strings.Fields(text.String()), " "), "")
-		safe, unsafe, _ := strings.Cut(plain, "these can do harm:")
+		safe, unsafe, hasList := strings.Cut(plain, "Also not safe:")
+		if !hasList { // the headline names no fault
+			safe, unsafe, _ = strings.Cut(plain, "these can do harm:")
+		}
+		headline := regexp.MustCompile(`NOT safe from .*`).FindString(text.String())
 		for _, l := range found.Limits {
 			list := safe
 			if l.Fault == "drift" { // the other figures assume equal clock rates
@@ -131,7 +135,8 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 		}
 		for _, kind := range slices.Concat(found.Fatal, found.NeedLongerLease) {
 			sized := slices.ContainsFunc(found.Limits, func(l report.FaultLimit) bool { return l.Fault == kind })
-			if !sized && !strings.Contains(unsafe, words.FaultOf(found.Request.Backend, kind).Name) {
+			fault := words.FaultOf(found.Request.Backend, kind)
+			if !sized && !strings.Contains(unsafe, fault.Name) && !strings.Contains(headline, fault.Short) {
 				t.Errorf("%s: %s is missing:\n%s", name, kind, &text)
 			}
 		}

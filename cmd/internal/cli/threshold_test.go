@@ -58,7 +58,7 @@ func TestThresholdStatesDriftOnce(t *testing.T) {
 	type row struct{ args, want, never string }
 	rows := []row{
 		{"redis --ttl 60s", `Assumes no clock drift`, `fast or slow`},
-		{"redis --ttl 60s --work 40s", `can do harm:.* fast or slow by 50% .*Assumes no clock drift`, `fast or slow by under`},
+		{"redis --ttl 60s --work 40s", `Also not safe:.* fast or slow by 50% .*Assumes no clock drift`, `fast or slow by under`},
 		{"redis --ttl 60s --work 40s --drift 1%", `fast or slow by under 50%`, `no clock drift`},
 	}
 	for _, c := range rows {

@@ -403,6 +403,21 @@ func TestCauseSaysOnceThatItsFaultMustLast(t *testing.T) {
 	}
 }
 
+func TestThresholdListsOnlyTheFaultsThatItsHeadlineCounts(t *testing.T) {
+	tolerances := &report.Tolerances{Request: ttlReport(), Fatal: []string{"failover", "partition", "restart", "reap", "loss", "crash"}}
+	headline, _ := tolerancesExcept(tolerances)
+	if !strings.HasSuffix(headline, " more") {
+		t.Fatalf("%q counts no fault", headline)
+	}
+	list := strings.Join(unsafeList(brief, tolerances).Items, "\n")
+	for _, kind := range tolerances.Fatal {
+		fault := faultOf(tolerances.Request, kind)
+		if strings.Contains(headline, fault.Short) == strings.Contains(list, fault.Name) {
+			t.Errorf("%s does not stand once in %q and %q", kind, headline, list)
+		}
+	}
+}
+
 func TestThresholdStatesTheLostUpdateOnce(t *testing.T) {
 	tolerances := &report.Tolerances{
 		Request:  ttlReport(),
