@@ -437,6 +437,9 @@ func TestEachFixSaysWhatTheSearchBehindItFoundOrLeftUndecided(t *testing.T) {
 		r := ttlReport("no-stale-write")
 		fix.Title, fix.Command = "fence writes", "ttl --fencing"
 		r.Exposure = &report.Exposure{Fix: &fix}
+		if got := strings.Join(lines(faultTableNotes(&report.Explanation{Report: r, Sets: &report.FaultSets{}})), "\n"); !strings.Contains(got, want) {
+			t.Errorf("explain lacks %q:\n%s", want, got)
+		}
 		for _, facts := range []Facts{fixFacts(r), FindingOf(1, report.Flaw{Report: r}).Facts()} {
 			got := strings.Join(lines(facts), "\n")
 			if !strings.Contains(got, want) || strings.Contains(got, "Verify") != (fix.FailsWith == nil) {

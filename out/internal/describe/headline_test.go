@@ -85,3 +85,11 @@ func TestHeadlineSaysWhereARankComesFromTheCheck(t *testing.T) {
 		}
 	}
 }
+
+func TestConclusionNamesTheHarmBehindARepair(t *testing.T) {
+	row := lock("ttl", "UsU")
+	row.Advice = &report.Exposure{Fix: &report.Fix{FailsWith: &report.HiddenHarm{Flags: "--clients 3", Property: "no-stale-write"}}}
+	if got, want := leftByRepair(&row), "with --clients 3, an old holder can overwrite a newer holder's data"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -114,3 +114,18 @@ func TestDriftUnderEffectIsNotListedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestLeaseStandsBesideTheLockUnlessTheNewSettingsShowIt(t *testing.T) {
+	lease := report.OptionChange{Name: "ttl", Before: "30s", After: "50s"}
+	renewal := report.OptionChange{Name: "renew", Before: "10s", After: "15s"}
+	for want, settings := range map[string][]report.OptionChange{
+		"Lease lock.": {lease, renewal},
+		"Lease lock, with a lease of 30s, renewed every 10s.": {lease},
+	} {
+		tolerances := tolerancesWith(&report.Recommendation{Pause: "25s", Settings: settings})
+		tolerances.Request.Renewal = &report.Renewal{Lease: "30s", Every: "10s"}
+		if got := lockText(tolerances); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -30,3 +30,12 @@ func TestFixSaysWhyItsCommandMayFail(t *testing.T) {
 		}
 	}
 }
+
+func TestRecommendationSaysOnlyIfItsConcessionIsUndecided(t *testing.T) {
+	for _, isUndecided := range []bool{false, true} {
+		got, err := json.Marshal(recommendationOf(&report.Recommendation{ConcessionUndecided: isUndecided}))
+		if err != nil || strings.Contains(string(got), `"concession_undecided":true`) != isUndecided {
+			t.Errorf("undecided is %v, got %s, %v", isUndecided, got, err)
+		}
+	}
+}

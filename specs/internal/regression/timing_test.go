@@ -186,3 +186,18 @@ func TestWrittenBackTokenNeedsTheValidityCheck(t *testing.T) {
 		}
 	}
 }
+
+// A release that stayed in flight for the rest of the lease would let any clock jump grant the lock twice.
+func TestDelayedReleaseArrivesWithinTheDelay(t *testing.T) {
+	x := trial{
+		lock: "ttl", property: "grant-exclusion", faults: []string{"delay", "clock-jump"},
+		params:    map[string]string{"release": "compare"},
+		durations: map[string]string{"ttl": "60s", "job-time": "45s", "max-delay": "2s"},
+	}
+	if r := x.with("max-jump", "1s").check(t, true); !safe(r) {
+		t.Errorf("a jump within the spare time: %v", r.Result.Verdict)
+	}
+	if r := x.with("max-jump", "20s").check(t, true); !unsafe(r) {
+		t.Errorf("a jump beyond the spare time: %v", r.Result.Verdict)
+	}
+}
