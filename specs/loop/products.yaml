@@ -129,7 +129,7 @@
       - &health-check {when: {health-check: serf}, durations: {detection: DETECTION}, params: {health-check: "true"}}
   failover:
     model: expire
-    assumes: the server ends a session after twice its TTL, or earlier if its machine fails a health check
+    assumes: in a takeover, a session that no health check ends lasts twice its TTL
     durations: {lease: 2*LEASE, renew: RENEW, lock-delay: LOCKED, retry: 5s}
     params: {delays: "true"}
     cases: [*health-check]

@@ -358,7 +358,7 @@ func TestUnchangedOutageFigureStandsOnlyAmongTheRisks(t *testing.T) {
 			Figures: []report.FigureChange{{Figure: "outage", Kind: report.OutageSilent, Before: c.before, After: "0s"}},
 			Risks:   []report.OutageRisk{{Kind: report.OutageSilent, From: "0s"}},
 		}
-		if got := figureChanges(r); len(got) != c.want {
+		if got := figureChanges(r, "work"); len(got) != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}

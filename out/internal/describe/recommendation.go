@@ -66,7 +66,7 @@ func recommendationFacts(t *report.Tolerances) (facts Facts) {
 		facts = facts.withUntested("This comes from the model alone, because no test runs a real client of this lock. Try it before you rely on it.")
 	}
 	if !r.Keep {
-		facts = facts.With("Effect", figureChanges(r)...)
+		facts = facts.With("Effect", figureChanges(r, workName(t.Work))...)
 		facts = facts.With("Also", append(alternatives(r), r.Remedy.Advice)...)
 	}
 	facts = facts.With("Still at risk", remainingRisks(r)...)
@@ -349,8 +349,8 @@ func asksAboutAvailability(r *report.Recommendation) bool {
 }
 
 // figureChanges compares the recommended settings with the present ones, in lines such as
-// "safe pause: under 45s (now 30s)".
-func figureChanges(r *report.Recommendation) (lines []string) {
+// "safe pause: under 45s (now 30s)". work is the [workName].
+func figureChanges(r *report.Recommendation, work string) (lines []string) {
 	for _, group := range groupBy(shownFigures(r), figureKey) {
 		figure := group[0]
 		remark := "now " + figureValue(figure, "", figure.Before)
@@ -359,7 +359,7 @@ func figureChanges(r *report.Recommendation) (lines []string) {
 		} else if figure.Worse {
 			remark += "; worse"
 		}
-		name := figureName(r, group)
+		name := figureName(r, group, work)
 		if slices.ContainsFunc(group, func(f report.FigureChange) bool { return omitsRequiredFault(r, f) }) {
 			name += ", with no other fault"
 		}
@@ -404,8 +404,16 @@ func figureKey(f report.FigureChange) report.FigureChange {
 	return f
 }
 
+// workName names the time that the figure for the work limits. A leader may work for any time, but must stop soon.
+func workName(work *report.Duration) string {
+	if work != nil && "--"+work.Flag == shutdownFlag {
+		return "time to stop (" + shutdownFlag + ")"
+	}
+	return "work"
+}
+
 // figureName names some figures that have the same values.
-func figureName(r *report.Recommendation, same []report.FigureChange) string {
+func figureName(r *report.Recommendation, same []report.FigureChange, work string) string {
 	var faults []string
 	var kinds []report.OutageKind
 	for _, f := range same {
@@ -419,13 +427,13 @@ func figureName(r *report.Recommendation, same []report.FigureChange) string {
 	case f.Figure == "outage":
 		return "outage survived if " + outageKinds(kinds)
 	case f.Figure == "work" && r.ClockJump != "":
-		return "safe work with your faults"
+		return "safe " + work + " with your faults"
 	case f.Figure == "work" && r.Pause != "" && r.Delay != "": // this figure is for the requested faults
-		return "safe work with your pause and delay"
+		return "safe " + work + " with your pause and delay"
 	case f.Figure == "work" && r.Pause != "":
-		return "safe work with your pause"
+		return "safe " + work + " with your pause"
 	case f.Figure == "work" && r.Delay != "":
-		return "safe work with your delay"
+		return "safe " + work + " with your delay"
 	case f.Partition:
 		return "safe " + series(faults, " or ") + " in a partition"
 	}

@@ -24,7 +24,7 @@ func TestMarginHoldsWithTheRequiredFaults(t *testing.T) {
 		{report.Recommendation{Pause: "8s", Delay: "1s", Figures: figures}, nil},
 		{report.Recommendation{Pause: "8s", Figures: worse}, []string{"safe drift, with no other fault: under 25% (now 50%; worse)"}},
 	} {
-		if got := figureChanges(&c.r); !slices.Equal(got, c.want) {
+		if got := figureChanges(&c.r, "work"); !slices.Equal(got, c.want) {
 			t.Errorf("got  %q\nwant %q", got, c.want)
 		}
 	}

@@ -93,7 +93,7 @@ func TestLimitThatNeedsZeroLatencyIsNotListedAsSafe(t *testing.T) {
 func TestLostPartitionStandsOnce(t *testing.T) {
 	figure := report.FigureChange{Figure: "pause", Partition: true, Before: "11m", After: "0s", Worse: true}
 	r := &report.Recommendation{Trade: true, Figures: []report.FigureChange{figure}, NoLongerSurvived: []string{"partition"}}
-	if got := figureChanges(r); len(got) != 1 {
+	if got := figureChanges(r, "work"); len(got) != 1 {
 		t.Errorf("got %q", got)
 	}
 }
@@ -126,6 +126,19 @@ func TestLeaseStandsBesideTheLockUnlessTheNewSettingsShowIt(t *testing.T) {
 		tolerances.Request.Renewal = &report.Renewal{Lease: "30s", Every: "10s"}
 		if got := lockText(tolerances); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestEffectDoesNotCallALeadersShutdownItsWork(t *testing.T) {
+	for flag, want := range map[string]string{"shutdown": "safe time to stop (--shutdown) with your pause", "job-time": "safe work with your pause"} {
+		tolerances := tolerancesWith(&report.Recommendation{
+			Pause: "20s", Options: "--ttl 85s", Varied: []string{"ttl"},
+			Figures: []report.FigureChange{{Figure: "work", Before: "0s", After: "55s"}},
+		})
+		tolerances.Work = &report.Duration{Flag: flag}
+		if got := fmt.Sprint(recommendationFacts(tolerances)); !strings.Contains(got, want) {
+			t.Errorf("want %q in %s", want, got)
 		}
 	}
 }
