@@ -416,6 +416,11 @@ func TestThresholdListsOnlyTheFaultsThatItsHeadlineCounts(t *testing.T) {
 			t.Errorf("%s does not stand once in %q and %q", kind, headline, list)
 		}
 	}
+
+	tolerances.Recommendation = &report.Recommendation{Pause: "25s", Settings: []report.OptionChange{{Name: "ttl"}}}
+	if heading := unsafeList(brief, tolerances).Heading; !strings.Contains(heading, "these too") {
+		t.Errorf("%q reads as the whole list", heading)
+	}
 }
 
 func TestThresholdStatesTheLostUpdateOnce(t *testing.T) {
