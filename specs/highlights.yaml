@@ -34,3 +34,5 @@ chubby.murphi:
   - {rules: [EndDelay], remark: until now the service would not grant the lock again}
 semaphore.murphi:
   - {rules: [Learn], if-harmful: true, remark: "a job that has lost its permit still counts until it ends"}
+pg-advisory.murphi:
+  - {when: {pooler: transaction, scope: session}, rules: [Acquire], remark: the pooler shares sessions among clients}

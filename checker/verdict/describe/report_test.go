@@ -11,7 +11,7 @@ import (
 
 // A highlight that names no rule or parameter of its spec would silently do nothing.
 func TestHighlightsFitTheirSpecs(t *testing.T) {
-	for _, name := range []string{"ttl", "redlock", "zkqueue"} {
+	for _, name := range []string{"ttl", "redlock", "zkqueue", "etcd", "chubby", "semaphore", "pg-advisory"} {
 		target, _ := plan.Library(name)
 		var rules []string
 		syntax.InspectRules(target.Peek().Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { rules = append(rules, r.Name) })

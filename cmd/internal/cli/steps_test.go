@@ -41,7 +41,7 @@ func TestStepsSayWhatTheRaceNeeds(t *testing.T) {
 		{args: "etcd-mixed-revisions", has: `store revision 3 \(that revision is its token\).* token 3`},
 		{args: "ttl-two-resources", has: `B's write, resource 1, .* A's write, resource 2, `},
 		{args: "mongodb-no-index", has: `VIOLATION`, lacks: `this ends`},
-		{args: "pg-advisory-pooled", has: `VIOLATION`, lacks: `this ends`},
+		{args: "pg-advisory-pooled", has: `(?s)pooler.*VIOLATION`, lacks: `this ends`},
 	})
 }
 
