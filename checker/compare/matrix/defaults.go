@@ -107,7 +107,7 @@ func (t *Table) noteShortfalls() {
 	for _, what := range tried {
 		clauses = append(clauses, what+" for "+someLocks(locksOf[what]))
 	}
-	t.shortfallNote = "Checked only in part under some faults: " + strings.Join(clauses, "; ") + "."
+	t.shortfallNote = "Further cases were checked only in part under some faults: " + strings.Join(clauses, "; ") + "."
 	t.Notes = append(t.Notes, t.shortfallNote)
 }
 

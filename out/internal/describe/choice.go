@@ -271,11 +271,11 @@ func choiceLegend(t *Table) []Term {
 	for _, term := range t.legend() {
 		switch {
 		case term.Word == "SAFE" && has("SAFE <"): // that size itself is unsafe
-			term.Meaning = t.form.noHarm() + ", under that size"
+			term.Meaning = t.form.noHarm() + ", if the fault is under that size"
 		case term.Word == "SAFE" && has("SAFE to"):
-			term.Meaning = t.form.noHarm() + ", up to that size"
+			term.Meaning = t.form.noHarm() + ", if the fault is at most that size"
 		case term.Word == "UNSAFE" && has("UNSAFE at"):
-			term.Meaning += ", from that size"
+			term.Meaning += ", from a fault of that size"
 		case strings.HasPrefix(term.Word, "job < "): // one entry serves all such cells
 			term.Word = "job <"
 		}
@@ -287,11 +287,11 @@ func choiceLegend(t *Table) []Term {
 			terms = append(terms, term)
 		}
 	}
-	return append(terms, requirementTerms(t.form, t.matrix)...)
+	return append(terms, requirementTerms(t.matrix)...)
 }
 
 // requirementTerms explains the words in the rows for the requirements and for the settings.
-func requirementTerms(f form, m *report.Matrix) (terms []Term) {
+func requirementTerms(m *report.Matrix) (terms []Term) {
 	used := map[string]bool{}
 	var met []string
 	for i := range m.Choice.Locks {
@@ -301,15 +301,11 @@ func requirementTerms(f form, m *report.Matrix) (terms []Term) {
 			used[word], used[word+" "+flag] = true, true
 		}
 	}
-	inTime := "a takeover takes at most that long"
-	if f == brief {
-		inTime = "the longest takeover"
-	}
 	if used["OK "+outageFlag] {
 		met = append(met, "the holder keeps the lock in an outage under that length")
 	}
 	if used["OK "+failoverFlag] {
-		met = append(met, inTime)
+		met = append(met, "a takeover takes at most that long")
 	}
 
 	if hasSettingsRow(m.Choice) {

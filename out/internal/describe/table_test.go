@@ -133,7 +133,7 @@ func TestLegendExplainsWhyALockHasNoSettings(t *testing.T) {
 	for word, offer := range map[string]report.Offer{"none found": {Impossible: true}, "unknown": {}} {
 		candidate := report.Candidate{MatrixRow: lock("ttl", "UsU"), Offer: &offer}
 		m := &report.Matrix{Rows: []report.MatrixRow{candidate.MatrixRow}, Choice: &report.Choice{Locks: []report.Candidate{candidate}}}
-		if terms := requirementTerms(brief, m); len(terms) != 1 || terms[0].Word != word {
+		if terms := requirementTerms(m); len(terms) != 1 || terms[0].Word != word {
 			t.Errorf("the legend of %q is %v", word, terms)
 		}
 	}

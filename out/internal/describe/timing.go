@@ -292,9 +292,9 @@ func MarginText(r *report.Report) string {
 			if size := exactSize(r); size != "" {
 				arguments += ", but " + size + ","
 			}
-			outcome := " looks for a safe lease." // there may be none
+			outcome := " looks for safe settings." // there may be none, or the lease may not be the cause
 			if r.Requirements != nil {
-				outcome = " looks for a safe lease that meets your requirements."
+				outcome = " looks for safe settings that meet your requirements."
 			}
 			text += " " + unlessFencing(r) + "`lockcheck threshold` with " + arguments + outcome
 		}
