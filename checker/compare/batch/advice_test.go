@@ -8,7 +8,6 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/plan"
 	"lockcheck/checker/report"
-	"lockcheck/model/effort"
 )
 
 // advise returns what a pause does to a job that reads, for each protocol, and their repairs if wanted.
@@ -26,7 +25,6 @@ func advise(ctx context.Context, t *testing.T, opt Options, repair bool, protoco
 
 // ttl with its repair is ttl-fencing, so these rows share searches.
 func TestAdviceDoesNotDependOnOtherRowsOrCache(t *testing.T) {
-	effort.SkipBelow(t, effort.Standard)
 	want := append(advise(t.Context(), t, Options{}, true, "ttl"), advise(t.Context(), t, Options{}, true, "ttl-fencing")...)
 	if want[0].Best() == nil || want[1].Reading.Flags != "--reads fenced" {
 		t.Fatalf("the advice is %+v and %+v", want[0], want[1])

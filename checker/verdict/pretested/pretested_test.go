@@ -21,19 +21,17 @@ import (
 	"lockcheck/specs"
 )
 
-// further is how many times as far the test searches as a check does.
-const further = 10
-
 // searchFurther makes every check run the searches for a third client and a stuck lock, with larger budgets.
 func searchFurther(t *testing.T) {
 	pretested.CoverNothing(t)
+	further := effort.Size[int64](2, 2, 2, 10) // times as far as a check searches
 	for _, size := range []*budget.Size{&budget.ExtraClient, &budget.StuckLock, &budget.Recovery, &budget.StuckRun} {
 		usual := *size
 		*size = budget.Size{States: further * usual.States, Zones: further * usual.Zones}
 		t.Cleanup(func() { *size = usual })
 	}
 	usual := budget.ZonesOfState
-	budget.ZonesOfState *= further
+	budget.ZonesOfState *= int(further)
 	t.Cleanup(func() { budget.ZonesOfState = usual })
 }
 

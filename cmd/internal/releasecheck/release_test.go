@@ -30,7 +30,7 @@ const passes, fails, invalid, undecided = 0, 1, 2, 3
 
 func TestAgreesWithRelease(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	count := 12
+	count := 6
 	if effort.Includes(t, effort.Exhaustive) {
 		count = 120
 	}

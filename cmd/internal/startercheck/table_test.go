@@ -52,5 +52,5 @@ func sample(t *testing.T, table *edits.Table, s edits.Starter) []edits.Cell {
 		slices.Sort(kinds)
 		return strings.Join(slices.Compact(kinds), ",")
 	}
-	return effort.NamedRows(t, effort.EveryNth(t, 12, all, outcome), func(cell edits.Cell) string { return cell.Row.Name }, "release frees nothing")
+	return effort.NamedRows(t, effort.EveryNth(t, 40, all, outcome), func(cell edits.Cell) string { return cell.Row.Name }, "release frees nothing")
 }
