@@ -50,6 +50,9 @@ type Env struct {
 	Context context.Context
 	// Now is the clock that paces the progress lines; nil is the real one.
 	Now func() time.Time
+	// OmitAdvice makes check skip the searches for a fix and for further faults. They take
+	// most of its time, and never change its verdict.
+	OmitAdvice bool
 }
 
 // isDumb reports whether a terminal would print control sequences instead of obeying them.

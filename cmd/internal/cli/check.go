@@ -62,6 +62,9 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return err
 	}
 	work := workFor(a.outputsOf(o), o.Request)
+	if a.env.OmitAdvice {
+		work.details = advice.Details{}
+	}
 	p, err := a.planCheck(cmd, o, name, work)
 	if err != nil {
 		return err

@@ -55,7 +55,7 @@ type modelResult struct {
 
 func resultOf(t *testing.T, args ...string) *modelResult {
 	t.Helper()
-	got := clitest.Run(t, append(args, "--format", "json")...)
+	got := clitest.RunForVerdict(t, append(args, "--format", "json")...)
 	r := &modelResult{}
 	if err := json.Unmarshal([]byte(got.Out), r); err != nil {
 		t.Fatalf("%v: %v\n%s", args, err, got.Err)

@@ -85,7 +85,7 @@ func TestFollowingAGapGivesAVerdict(t *testing.T) {
 		strings.Fields("check redlock-extend --nodes 1 --pause 1s"),
 	}
 	for _, args := range append(requests, drawNaturalRequests(effort.Size(0, 8, 40, 400))...) {
-		got := clitest.Run(t, append(slices.Clip(args), "--format", "json", "--max-states", "30000")...)
+		got := clitest.RunForVerdict(t, append(slices.Clip(args), "--format", "json", "--max-states", "30000")...)
 		if got.Exit != cli.ExitIncomplete {
 			continue
 		}
@@ -101,7 +101,7 @@ func TestFollowingAGapGivesAVerdict(t *testing.T) {
 		for _, gap := range result.Gaps {
 			next = followed(t, next, gap.Why, gap.Fix)
 		}
-		if again := clitest.Run(t, append(slices.Clip(next), "--brief")...); again.Exit != cli.ExitOK && again.Exit != cli.ExitUnsafe {
+		if again := clitest.RunForVerdict(t, append(slices.Clip(next), "--brief")...); again.Exit != cli.ExitOK && again.Exit != cli.ExitUnsafe {
 			t.Errorf("%v leads to %v, which exits %d:\n%s%s", args, next, again.Exit, again.Out, again.Err)
 		}
 	}

@@ -199,7 +199,7 @@ func TestEveryFrontEndGivesTheVerdictOfCheck(t *testing.T) {
 	for i, r := range requests {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			t.Parallel()
-			checked := clitest.Run(t, slices.Concat([]string{"check", r.lock, "--format", "json"}, r.flags())...)
+			checked := clitest.RunForVerdict(t, slices.Concat([]string{"check", r.lock, "--format", "json"}, r.flags())...)
 			if checked.Exit == cli.ExitUsage { // the lock lacks that fault, or durations
 				if i == 0 {
 					t.Fatal(checked)

@@ -60,12 +60,18 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 func TestEveryLockAnswersEveryQuestion(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
-	for _, e := range effort.NamedRows(t, mainLocks(t), clitest.EntryName, "k8s-lease", "liquibase", "patroni", "rwlock") {
+	named := []string{"k8s-lease", "liquibase", "patroni", "rwlock"}
+	withAdvice := sampleOfEntries(t, mainLocks(t), named...)
+	for _, e := range effort.NamedRows(t, mainLocks(t), clitest.EntryName, named...) {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
+			run := clitest.RunForVerdict
+			if slices.ContainsFunc(withAdvice, func(sampled specs.Entry) bool { return sampled.Name == e.Name }) {
+				run = clitest.Run
+			}
 			for _, q := range questions {
 				args := checkOf(e, "--"+q.flag+" "+q.value+" "+q.with+" --brief")
-				got := clitest.Run(t, args...)
+				got := run(t, args...)
 				text := oneLine(got.Out + got.Err)
 				if !isAnswer(e, q, got.Exit, text) {
 					t.Errorf("%s: status %d without an answer or the catalogue's reason: %s", args, got.Exit, text)

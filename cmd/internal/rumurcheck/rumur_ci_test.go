@@ -3,13 +3,11 @@
 package rumurcheck
 
 import (
-	"bytes"
 	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
 
-	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
@@ -81,8 +79,7 @@ func agreeWithRumur(t *testing.T, line string) {
 
 // checkPlainly checks without reductions.
 func checkPlainly(t *testing.T, args []string) Outcome {
-	var out, messages bytes.Buffer
-	cli.Main(append([]string{"check", "--symmetry", "off", "--ranks", "off", "--format", "json"}, args...), clitest.Env(&out, &messages))
+	output := clitest.RunForVerdict(t, append([]string{"check", "--symmetry", "off", "--ranks", "off", "--format", "json"}, args...)...)
 	var r struct {
 		States     int
 		Properties []struct {
@@ -90,8 +87,8 @@ func checkPlainly(t *testing.T, args []string) Outcome {
 			Depth         int
 		}
 	}
-	if err := json.Unmarshal(out.Bytes(), &r); err != nil {
-		t.Fatalf("%v: %s", err, &messages)
+	if err := json.Unmarshal([]byte(output.Out), &r); err != nil {
+		t.Fatalf("%v: %s", err, output.Err)
 	}
 	p := Outcome{States: r.States}
 	for _, q := range r.Properties {

@@ -1,7 +1,6 @@
 package clitest
 
 import (
-	"bytes"
 	"encoding/json"
 	"strings"
 	"testing"
@@ -32,12 +31,12 @@ type Result struct {
 // Check runs `lockcheck check` and returns its result. An error fails the test.
 func Check(t *testing.T, args ...string) *Result {
 	t.Helper()
-	var out, messages bytes.Buffer
-	if status := cli.Main(append([]string{"check", "--format", "json"}, args...), Env(&out, &messages)); status == cli.ExitUsage || status == cli.ExitInternal {
-		t.Fatalf("lockcheck check %s: %s", strings.Join(args, " "), &messages)
+	output := RunForVerdict(t, append([]string{"check", "--format", "json"}, args...)...)
+	if output.Exit == cli.ExitUsage || output.Exit == cli.ExitInternal {
+		t.Fatalf("lockcheck check %s: %s", strings.Join(args, " "), output.Err)
 	}
 	v := &Result{}
-	if err := json.Unmarshal(out.Bytes(), v); err != nil {
+	if err := json.Unmarshal([]byte(output.Out), v); err != nil {
 		t.Fatal(err)
 	}
 	return v

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockcheck/cmd/internal/cli"
+	"lockcheck/model/effort"
 )
 
 // Output is the exit status of a command, and what it wrote to stdout and stderr.
@@ -21,8 +22,22 @@ type Output struct {
 // Run runs a command in this process, as if its output went to files.
 func Run(t *testing.T, args ...string) Output {
 	t.Helper()
+	return run(t, args, false)
+}
+
+// RunForVerdict is [Run] for a test that reads no advice. A check computes it only at the level
+// exhaustive, which shows that it never fails, and under -update, which records a check's time.
+func RunForVerdict(t *testing.T, args ...string) Output {
+	t.Helper()
+	needsAdvice := *Update || effort.Size(false, false, false, true)
+	return run(t, args, !needsAdvice)
+}
+
+func run(t *testing.T, args []string, omitAdvice bool) Output {
+	t.Helper()
 	var stdout, stderr bytes.Buffer
 	env := Env(&stdout, &stderr)
+	env.OmitAdvice = omitAdvice
 	env.Kill = func(cli.Exit) { t.Error("killed") }
 
 	exit := cli.Main(args, env)

@@ -52,7 +52,7 @@ func (c Check) Run(t *testing.T, file string) Check {
 	}
 	args := append([]string{command, file}, strings.Fields(c.Flags)...)
 
-	output := clitest.Run(t, append(args, "--format", "json")...)
+	output := clitest.RunForVerdict(t, append(args, "--format", "json")...)
 	if output.Exit == cli.ExitUsage && c.Error != "" && strings.Contains(output.Err, c.Error) {
 		return c
 	}
