@@ -35,4 +35,4 @@ chubby.murphi:
 semaphore.murphi:
   - {rules: [Learn], if-harmful: true, remark: "a job that has lost its permit still counts until it ends"}
 pg-advisory.murphi:
-  - {when: {pooler: transaction, scope: session}, rules: [Acquire], remark: the pooler shares sessions among clients}
+  - {when: {pooler: transaction, scope: session}, rules: [Acquire], remark: "in transaction mode, the pooler shares sessions among clients"}

@@ -31,7 +31,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 			command: "compare redis redlock etcd zookeeper --max-failover 60s" + figures, exit: cli.ExitUnsafe,
 			has: []string{
 				"All four can meet your requirements, but redlock and etcd need other settings.",
-				"redis redlock etcd zookeeper lease (* our example) 30s* 8s* 60s* 40s*",
+				"redis redlock etcd zookeeper lease (* assumed) 30s* 8s* 60s* 40s*",
 				"pause of 8s, job of 20s SAFE <10s UNSAFE SAFE <40s SAFE <24.5s",
 				"takeover within 60s OK 30s OK 8s LATE 60.5s OK 42s",
 				"passes with as it is --ttl 40s --ttl 49s as it is",
@@ -61,7 +61,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 			has: []string{"--PX 6000", "redis: The job outlasts this lease"}, lacks: []string{"redisson: The job outlasts"},
 		},
 		{command: two + " --max-failover 35s", exit: cli.ExitUnsafe, has: []string{"--PX 35000 as it is", "less than 20% to spare"}},
-		{command: two + " --expect any", has: []string{"redis can overwrite data", "only our example"}, lacks: []string{"passes with"}},
+		{command: two + " --expect any", has: []string{"redis can overwrite data", "only assumed"}, lacks: []string{"passes with"}},
 		{command: two + " --faults reap", exit: cli.ExitUnsafe, has: []string{"reap UNSAFE UNSAFE"}, lacks: []string{"passes with"}},
 		{command: two + " --format json", exit: cli.ExitUnsafe, lacks: []string{"--PX"}},
 		{command: two + " --format md", exit: cli.ExitUnsafe, has: []string{"| passes with | `--PX 40000` | as it is |", "a second pause"}, lacks: []string{"FAILED"}},

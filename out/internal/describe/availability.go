@@ -23,6 +23,7 @@ func Requirements(r *report.Report) (sentences []string) {
 // outage has its own model, which has no other fault, and so has a takeover.
 func separateChecks(r *report.Report, faults []string) string {
 	groups := [][]string{faults}
+	separateTakeover := ""
 	for _, q := range r.Requirements {
 		switch takeover := "a takeover within " + q.Value; {
 		case q.Flag == "outage":
@@ -30,10 +31,11 @@ func separateChecks(r *report.Report, faults []string) string {
 		case faults != nil && takeoverHasFaults(r, q):
 			groups[0] = append(slices.Clip(faults), takeover)
 		default:
-			groups = append(groups, []string{takeover})
+			separateTakeover = takeover
 		}
 	}
-	return eachAlone(groups...)
+	// A takeover is required of the lock, so it does not stand in the list of what can go wrong.
+	return strings.Join(nonEmpty(eachAlone(groups...), separateTakeover), ", and separately for ")
 }
 
 // takeoverHasFaults reports whether a takeover was checked with all faults of a report.

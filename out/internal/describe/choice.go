@@ -113,7 +113,7 @@ func hasOurLease(lock report.Candidate) bool {
 
 func leaseLabel(choice *report.Choice) string {
 	if slices.ContainsFunc(choice.Locks, hasOurLease) {
-		return "lease (* our example)"
+		return "lease (* assumed)"
 	}
 	return "lease"
 }

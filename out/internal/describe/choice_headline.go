@@ -157,7 +157,7 @@ func ourLeases(choice *report.Choice, failing []report.Candidate) string {
 	if len(ours) == 0 {
 		return ""
 	}
-	return "For " + namesOfLocks(ours) + ", the lease is only our example. Give yours with --ttl."
+	return "For " + namesOfLocks(ours) + ", the lease is only assumed. Give yours with --ttl."
 }
 
 // choiceOfJob says that the cells rest on jobs whose length the user did not give, or returns "".

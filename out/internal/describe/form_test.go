@@ -103,6 +103,21 @@ func TestTakeoverLeavesItsConditionsToTheList(t *testing.T) {
 	}
 }
 
+func TestTakeoverIsNotListedAmongTheFaults(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Config.Faults = []report.Fault{{Kind: "pause"}}
+	r.Requirements = []report.Requirement{{Flag: "outage", Value: "6s"}, {Flag: "max-failover", Value: "30s"}}
+	const want = "a pause or an outage of 6s, each alone, and separately for a takeover within 30s"
+	if got := separateChecks(r, []string{"a pause"}); got != want {
+		t.Errorf("got %q", got)
+	}
+
+	r.Requirements = r.Requirements[1:]
+	if got := separateChecks(r, nil); got != "a takeover within 30s" {
+		t.Errorf("by itself: %q", got)
+	}
+}
+
 func TestLimitRepeatsOnlyASizeThatNobodyGave(t *testing.T) {
 	r := ttlReport("no-stale-write")
 	r.Margin = &report.Margin{Flag: "max-pause", Fault: "pause", Value: "12s", LastSafe: "4.999s", FirstUnsafe: "5s", Below: "5s", Budget: new(1)}
