@@ -45,8 +45,10 @@ func sample(t *testing.T, table *edits.Table, s edits.Starter) []edits.Cell {
 				kinds = append(kinds, "warning")
 			case c.Limit != "":
 				kinds = append(kinds, "limit")
+			case c.Violates != "":
+				kinds = append(kinds, "violation")
 			default:
-				kinds = append(kinds, c.Violates)
+				kinds = append(kinds, "none")
 			}
 		}
 		slices.Sort(kinds)
