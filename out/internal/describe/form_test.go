@@ -254,6 +254,19 @@ func TestChoiceExplainsTheWordsOfItsRequirements(t *testing.T) {
 	}
 }
 
+func TestLegendOfAChoiceSaysWhetherTheSizeItselfIsSafe(t *testing.T) {
+	for want, margin := range map[string]report.Margin{
+		"if the fault is under that size":   {LastSafe: "4.999s", FirstUnsafe: "5s", Below: "5s"},
+		"if the fault is at most that size": {LastSafe: "5s", End: "5s"},
+	} {
+		m := choiceOf(nil)
+		m.Choice.Locks[0].Cells[0].Check.Report.Margin = &margin
+		if legend := BriefTableOf(m).Legend; len(legend) != 1 || !strings.HasSuffix(legend[0].Meaning, want) {
+			t.Errorf("got %v, want %q", legend, want)
+		}
+	}
+}
+
 func TestBriefTableOmitsWhatOnlyQualifiesAnUnsafe(t *testing.T) {
 	row := withReport(lock("a", "Uss"), "pause", &report.Report{OnlyIf: "it lasts"})
 	m := &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}
