@@ -53,7 +53,7 @@ func TestChoiceAndItsFigures(t *testing.T) {
 		},
 		{
 			command: "compare consul-go redis --job-time 5s --pause 30s", exit: cli.ExitUnsafe,
-			has: []string{"none found --PX 45000", "no lease makes the pause safe", "A longer --LockDelay may cover the pause"},
+			has: []string{"none found --PX 45000", "no lease makes the pause safe", "A --LockDelay that outlasts both the pause and your job"},
 		},
 		{command: "check consul-go --job-time 5s --pause 30s --LockDelay 45s"},
 		{

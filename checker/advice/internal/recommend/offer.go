@@ -141,7 +141,7 @@ func offerObstacle(e *evaluator) (why, advice string) {
 		why, remedy := obstacle(e)
 		advice = cmp.Or(remedy.Advice, e.outageRemedy())
 		if e.tuning.Wait != "" && e.pace != nil && e.lock.Request.Pause != "" { // the search only shortens a wait
-			advice = strings.TrimSpace(advice + " A longer --" + e.pace.Name + " may cover the pause if it outlasts your job too, and was not tried.")
+			advice = strings.TrimSpace(advice + " A --" + e.pace.Name + " that outlasts both the pause and your job may help, and was not tried.")
 		}
 		return why, advice
 	}

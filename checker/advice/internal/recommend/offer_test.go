@@ -55,9 +55,9 @@ func TestOfferForAProduct(t *testing.T) {
 		{"k8s", "outage=5s outage-kind=silent", "15s>120s 10s>80s 2s>16s 0s>5s*"},
 		{"k8s", "release=before-stop pause=1s outage=1s", "impossible no leader-elect-lease-duration of up to 24h is enough"},
 		{"dynamodb-lock", "max-failover=10s", "20>6 19.999s>4s* 5>1"},
-		{"consul-go", "pause=60s", "impossible no lease makes the pause safe … for the settings that it needs. A longer --LockDelay may cover the pause if it outlasts your job too, and was not tried."},
+		{"consul-go", "pause=60s", "impossible no lease makes the pause safe … for the settings that it needs. A --LockDelay that outlasts both the pause and your job may help, and was not tried."},
 		{"consul-go", "pause=8s max-failover=30s", "impossible no lease makes the pause safe … That is not enough, because then no lease allows a takeover " +
-			"within 30s and meets the rest. A longer --LockDelay may cover the pause if it outlasts your job too, and was not tried."},
+			"within 30s and meets the rest. A --LockDelay that outlasts both the pause and your job may help, and was not tried."},
 		{"consul-go", "outage=5s outage-kind=silent", "impossible no durations keep the lock through the outage if calls are never answered … has no option against that."},
 		{"consul-go", "max-failover=40s", "15s>11s 15s>9s*"},
 		{"patroni", "failsafe_mode=true pause=1s", "the model does not cover --failsafe_mode true"},
