@@ -25,17 +25,24 @@ func separateChecks(r *report.Report, faults []string) string {
 	groups := [][]string{faults}
 	separateTakeover := ""
 	for _, q := range r.Requirements {
-		switch takeover := "a takeover within " + q.Value; {
+		switch name := requirementName(q); {
 		case q.Flag == "outage":
-			groups = append(groups, []string{"an outage of " + q.Value})
+			groups = append(groups, []string{name})
 		case faults != nil && takeoverHasFaults(r, q):
-			groups[0] = append(slices.Clip(faults), takeover)
+			groups[0] = append(slices.Clip(faults), name)
 		default:
-			separateTakeover = takeover
+			separateTakeover = name
 		}
 	}
 	// A takeover is required of the lock, so it does not stand in the list of what can go wrong.
 	return strings.Join(nonEmpty(eachAlone(groups...), separateTakeover), ", and separately for ")
+}
+
+func requirementName(q report.Requirement) string {
+	if q.Flag == "outage" {
+		return "an outage of " + q.Value
+	}
+	return "a takeover within " + q.Value
 }
 
 // takeoverHasFaults reports whether a takeover was checked with all faults of a report.

@@ -118,6 +118,15 @@ func TestTakeoverIsNotListedAmongTheFaults(t *testing.T) {
 	}
 }
 
+func TestPictureListsEachRequirement(t *testing.T) {
+	r := ttlReport("no-stale-write")
+	r.Config.Timing = "bounded"
+	r.Requirements = []report.Requirement{{Flag: "outage", Value: "6s"}, {Flag: "max-failover", Value: "30s"}}
+	if got := CheckedDurations(r, nil); !strings.Contains(got, "an outage of 6s; a takeover within 30s") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestLimitRepeatsOnlyASizeThatNobodyGave(t *testing.T) {
 	r := ttlReport("no-stale-write")
 	r.Margin = &report.Margin{Flag: "max-pause", Fault: "pause", Value: "12s", LastSafe: "4.999s", FirstUnsafe: "5s", Below: "5s", Budget: new(1)}

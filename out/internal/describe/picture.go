@@ -90,7 +90,8 @@ func jobLength(job *report.Job) string {
 	return "a job of up to " + job.Time
 }
 
-// faultSizes names the faults that have a size. Each is a bound, unless a counterexample has exactly that fault.
+// faultSizes names the faults that have a size, and the requirements. Each size is a bound, unless a
+// counterexample has exactly that fault.
 func faultSizes(r *report.Report, lasted map[string]time.Duration) (sizes []string) {
 	for i, name := range checkedFaults(r) {
 		fault := r.Config.Faults[i]
@@ -105,7 +106,10 @@ func faultSizes(r *report.Report, lasted map[string]time.Duration) (sizes []stri
 		}
 		sizes = append(sizes, name)
 	}
-	return append(sizes, separateChecks(r, nil))
+	for _, q := range r.Requirements {
+		sizes = append(sizes, requirementName(q))
+	}
+	return sizes
 }
 
 // otherDurations names the remaining durations that the user gave, by their flags, unless the title does.
