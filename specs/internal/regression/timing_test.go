@@ -201,3 +201,25 @@ func TestDelayedReleaseArrivesWithinTheDelay(t *testing.T) {
 		t.Errorf("a jump beyond the spare time: %v", r.Result.Verdict)
 	}
 }
+
+// The service keeps the grant of a client that has crashed or given up, so any clock jump can cut it short.
+func TestGrantThatNobodyHasMakesNoSecondHolder(t *testing.T) {
+	for lock, durations := range map[string]map[string]string{
+		"ttl":      {"job-time": "2s"},
+		"redisson": {"job-time": "2s"},
+		"chubby":   {"job-time": "2s", "locked": "1s", "lease": "30s", "own-lease": "29s"},
+	} {
+		for _, fault := range []string{"crash", "loss"} {
+			x := trial{
+				lock: lock, property: "grant-exclusion", faults: []string{fault, "clock-jump"},
+				params: map[string]string{}, durations: durations,
+			}
+			if r := x.with("max-jump", "500ms").check(t, true); !safe(r) {
+				t.Errorf("%s, %s and a jump within the spare time: %v", lock, fault, r.Result.Verdict)
+			}
+			if r := x.with("max-jump", "30s").check(t, true); !unsafe(r) {
+				t.Errorf("%s, %s and a jump into the job: %v", lock, fault, r.Result.Verdict)
+			}
+		}
+	}
+}
