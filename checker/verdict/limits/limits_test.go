@@ -340,7 +340,7 @@ func TestInterruptionClaimsNothing(t *testing.T) {
 
 func TestMarginTellsALesserHarmFromTheResultsOwn(t *testing.T) {
 	for job, want := range map[string]string{"45s": "no-stale-write", "55s": ""} {
-		p := plantest.Plan(plantest.Library("redis"), "ttl=60s pause=9s clock-jump=9s faults=pause=1,clock-jump=1,crash=1 job-time="+job)
+		p := plantest.Plan(plantest.Library("redis"), "ttl=60s pause=9s clock-jump=9s travel=2s job-time="+job)
 		r := plantest.Must(plantest.Verdict(t.Context(), p))
 		if err := advice.AddMargin(t.Context(), p, r); err != nil || r.Margin.LastSafe != "" || r.Margin.Spares != want {
 			t.Errorf("%s: got %+v, %v", job, r.Margin, err)

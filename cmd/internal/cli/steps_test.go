@@ -54,7 +54,7 @@ func TestSentencesAreAboutTheResultShown(t *testing.T) {
 		{args: "etcd-go --clock-jump 1m --max-failover 61s", has: `SAFE holds for a job of any length`, lacks: `may take even`},
 		{args: "zookeeper --pause 24.5s --job-time 1m", has: `up to 24.5s.* a pause of 24\.\d+s is unsafe.*job may take any time`, lacks: `under 24.5s|job of any length`},
 		{args: "redis-py --ttl 60s --job-time 45s --delay 2s --clock-jump 1s", has: `^SAFE`},
-		{args: "redis-py --ttl 60s --job-time 45s --pause 9s --clock-jump 9s --faults pause=1,clock-jump=1,crash=1", has: `can prevent this harm.* --property no-stale-write`, lacks: `No limit`},
+		{args: "redis-py --ttl 60s --job-time 45s --pause 9s --clock-jump 9s --travel 2s", has: `can prevent this harm.* --property no-stale-write`, lacks: `No limit`},
 		{args: "lock-file --faults crash", has: `Left out suspended VMs`, lacks: `the model lacks`},
 		{args: "redis --ttl 20s --work 0s --pause 1s --brief=false", has: `a VM suspended for 20s`},
 		{args: "redlock --brief=false", has: `UNSAFE`, lacks: `repairs were checked`},
