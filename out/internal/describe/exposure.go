@@ -264,7 +264,7 @@ func noOtherFault(r *report.Report) string {
 func undecidedFacts(r *report.Report) (facts Facts) {
 	e := cmp.Or(r.Exposure, &report.Exposure{})
 
-	const timeLimit = "up to which duration the lock is safe"
+	timeLimit := undecidedTimeLimit(r)
 	topic := undecidedAdvice(r, e)
 	switch {
 	case topic != "" && r.GoModel:
@@ -273,11 +273,11 @@ func undecidedFacts(r *report.Report) (facts Facts) {
 			kinds = append(kinds, effect.Kind)
 		}
 		facts = facts.With("Undecided", topic+"; add "+phrase.Or(kinds)+" to verify.Faults")
-	case topic != "" && timeLimitUndecided(r):
+	case topic != "" && timeLimit != "":
 		facts = undecided(r, topic+", and "+timeLimit, "explain", r.ExplainCommand)
 	case topic != "":
 		facts = undecided(r, topic, "explain", r.ExplainCommand)
-	case timeLimitUndecided(r):
+	case timeLimit != "":
 		facts = undecided(r, timeLimit, "threshold", r.ThresholdCommand)
 	}
 
@@ -334,18 +334,22 @@ func undecidedAdvice(r *report.Report, e *report.Exposure) string {
 	return ""
 }
 
-// timeLimitUndecided reports whether the search for the longest safe work or fault ended early.
-func timeLimitUndecided(r *report.Report) bool {
+// undecidedTimeLimit names the question of a search for the longest safe fault or work that ended early, or returns "".
+func undecidedTimeLimit(r *report.Report) string {
 	if r.Config.Timing != "bounded" { // its text has no such limit
-		return false
+		return ""
 	}
-	if r.Work != nil && r.Work.Undecided {
-		return true
-	}
+	faultIsOpen := r.Margin != nil && r.Margin.Limit != ""
 	if r.Single != nil { // the limit for a single fault takes the place of the margin
-		return r.Single.Undecided
+		faultIsOpen = r.Single.Undecided
 	}
-	return r.Margin != nil && r.Margin.Limit != ""
+	switch {
+	case faultIsOpen:
+		return "up to which duration the lock is safe"
+	case r.Work != nil && r.Work.Undecided: // the result may give the fault's limit
+		return "how long the work may take"
+	}
+	return ""
 }
 
 // unmodelledFaults names the faults that the model lacks, about which a SAFE says nothing, or returns "".

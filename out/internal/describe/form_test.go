@@ -498,6 +498,18 @@ func TestUndecidedConcessionIsNamed(t *testing.T) {
 	}
 }
 
+func TestUndecidedWorkLeavesTheLimitOfAFaultStanding(t *testing.T) {
+	for faultIsOpen, want := range map[bool]string{false: "how long the work may take", true: "up to which duration the lock is safe"} {
+		r := ttlReport()
+		r.Config.Timing = "bounded"
+		r.Work = &report.FaultLimit{Undecided: true}
+		r.Single = &report.FaultLimit{Undecided: faultIsOpen}
+		if got := strings.Join(lines(undecidedFacts(r)), "\n"); got != "Undecided: "+want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestSafeAtItsRoundedLimitNamesTheUnsafeLength(t *testing.T) {
 	for checked, want := range map[string]string{"24.4s": "A pause under 24.5s is safe.", "24.5s": "A pause of 24.6s is unsafe.", "24.55s": "A pause of 24.6s is unsafe."} {
 		r := ttlReport()
