@@ -75,8 +75,29 @@ func (v *Survey) KeepsLimit(values map[string]*big.Rat, l report.FaultLimit) swe
 	}
 	values = maps.Clone(values)
 	values[l.Flag] = lastSafe
+	o, err := v.oracleOf(l)
+	return v.answer(o, err, values)
+}
+
+// Measure finds the figures that some limits name, with the present durations. Tolerances that are Unsafe
+// have no limits, although a smaller drift or fault than the user gave can be safe.
+func (v *Survey) Measure(figures []report.FaultLimit) (limits []report.FaultLimit, err error) {
+	for _, figure := range figures {
+		o, err := v.oracleOf(figure)
+		if err != nil {
+			return nil, err
+		}
+		limit := o.limitOf(figure.Fault, figure.Flag)
+		limit.Partition = figure.Partition
+		limits = append(limits, limit)
+	}
+	return limits, nil
+}
+
+// oracleOf returns the oracle that decides the figure which l names.
+func (v *Survey) oracleOf(l report.FaultLimit) (*Oracle, error) {
 	if l.Fault == "work" {
-		return v.MeetsRequest(values, false)
+		return v.lock.requested(false)
 	}
 
 	var kinds []string
@@ -86,7 +107,7 @@ func (v *Survey) KeepsLimit(values map[string]*big.Rat, l report.FaultLimit) swe
 	if l.Partition {
 		kinds = append(kinds, "partition")
 	}
-	return v.Survives(values, kinds...)
+	return v.lock.under(kinds...)
 }
 
 // Revised finds the tolerances t again for other durations, such as recommended ones. It fills in

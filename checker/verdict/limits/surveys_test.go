@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/plan"
 	"lockcheck/checker/plan/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/verdict/limits"
 	"lockcheck/checker/verify/plantest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -32,6 +33,18 @@ func TestShortestLeaseSaysWhatItIsFor(t *testing.T) {
 		}
 		equal(t, words, got, want)
 	}
+}
+
+// The work of 6s needs a drift under 66.67%, and in a partition one under 42.86%.
+func TestMeasureFindsTheLimitsOfUnsafeSettings(t *testing.T) {
+	survey := limits.NewSurvey(t.Context(), planFor(only("pause partition"), "", "drift=80%"))
+	got, err := survey.Measure([]report.FaultLimit{
+		{Fault: "pause", Flag: "max-pause"}, {Fault: "drift", Flag: "drift"}, {Fault: "drift", Flag: "drift", Partition: true},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	equal(t, "limits", figures(got...), "[pause ..0s; drift 66.66%..66.67%; drift 42.85%..42.86% partition;]")
 }
 
 // An election that lasts longer than the lease breaks every lease, unless it keeps its present length.

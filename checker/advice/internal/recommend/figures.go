@@ -25,7 +25,17 @@ func addSafetyFigures(e *evaluator, chosen choice, r *report.Recommendation) (er
 		e.limit = cmp.Or(e.limit, after.Limit)
 	}
 
-	for _, figure := range figuresOf(before, after) {
+	figures := figuresOf(before, after)
+	if before.Unsafe {
+		measured := *before
+		measured.Limits, err = e.safety.Measure(figures)
+		if err != nil {
+			return err
+		}
+		before = &measured
+	}
+
+	for _, figure := range figures {
 		duration, _ := e.lock.DurationOf(figure.Flag)
 		r.Figures = append(r.Figures, safetyChange(figure, duration, before, after))
 	}

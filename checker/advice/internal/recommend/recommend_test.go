@@ -101,6 +101,15 @@ func TestFiguresAreComparedInOrder(t *testing.T) {
 		"[pause false 4s>5s; pause true 3s>4s; work false 7s>8s; drift false 66.67%>83.34%; drift true 42.86%>57.15%; failover false 10s>11s;]")
 }
 
+// Work of 12s breaks a lease of 10s, but work of less than 8s would leave time for the pause.
+func TestUnsafeSettingsHaveFiguresToo(t *testing.T) {
+	var got []string
+	for _, f := range recommendation(t, lease(allButPauseAndPartition, noDrift...), "pause=2s work=12s").Figures[:3] {
+		got = append(got, fmt.Sprint(f.Figure, " ", f.Partition, " ", f.Before, ";"))
+	}
+	plantest.Equal(t, "with 10s", got, "[pause false 0s; pause true 0s; work false 8s;]")
+}
+
 // The figure of a freeze or a partition is left out while it repeats that of a pause.
 func TestFigureThatRepeatedAnotherIsComparedWithThatOne(t *testing.T) {
 	edits := []string{"fault delay", "fault freeze", "MAX_DELAY + TRAVEL", "MAX_PAUSE + TTL/2 - 5s", "[0, 1s]", "[0, TTL/2 - 5s]", "TTL >= 1s", "TTL >= 10s"}
