@@ -17,7 +17,7 @@ chubby:
   - {params: {lock-delay: absent}, verdict: unsafe, violated: [no-stale-write], length: 13, states: 20022, transitions: 128689, depth: 41, note: "a lock-delay that promises nothing changes nothing"}
   - {faults: "failover,pause", verdict: unsafe, violated: [no-stale-write], length: 13, states: 20044, transitions: 116394, depth: 47}
   - {faults: stale-leader, params: {epoch: ignored}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 3326, transitions: 15265, depth: 45, note: "a deposed master answers a KeepAlive"}
-  - {params: {clients: "3"}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 290647, transitions: 2846361, depth: 33, seconds: 5}
+  - {params: {clients: "3"}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 129636, transitions: 881838, depth: 22, seconds: 5}
   - {faults: crash, params: {renewer-ends: never}, verdict: unsafe, violated: [recoverable], length: 4, states: 156, transitions: 543, depth: 16, note: "KeepAlives that outlive their owner"}
   - {faults: "reap=1,duplicate=1", params: {guard: compare-version, workload: rmw}, verdict: safe, states: 14039, transitions: 56462, depth: 56}
   - {faults: pause, params: {guard: compare-owner, workload: rmw}, verdict: safe, states: 47419, transitions: 209194, depth: 71}
@@ -60,7 +60,7 @@ chubby-in-store:
   - {faults: restart, verdict: safe, states: 7737, transitions: 39669, depth: 31}
   - {faults: failover, verdict: safe, states: 7737, transitions: 39669, depth: 31}
   - {faults: renewal-stops, verdict: safe, states: 352, transitions: 991, depth: 26}
-  - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 6, states: 3902, transitions: 16282, depth: 32}
+  - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 6, states: 4359, transitions: 18207, depth: 32}
   - {faults: reap, verdict: safe, states: 2156, transitions: 8101, depth: 25}
   - {faults: stale-leader, verdict: safe, answer: incomplete, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 20874, transitions: 140956, depth: 30, seconds: 0.1}
@@ -153,7 +153,7 @@ consul-check-session:
   - {faults: crash, verdict: safe, states: 129, transitions: 453, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: delay, verdict: safe, states: 5304, transitions: 25135, depth: 32}
   - {faults: loss, verdict: safe, states: 7291, transitions: 36570, depth: 36}
-  - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, applied-in-order, no-wrong-refusal, no-false-start, no-wrong-release], length: 13, states: 40230, transitions: 181170, depth: 53}
+  - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, applied-in-order, no-wrong-refusal, no-false-start, no-wrong-release], length: 13, states: 48606, transitions: 219218, depth: 53}
   - {faults: partition, verdict: safe, states: 7061, transitions: 36005, depth: 31}
   - {faults: restart, verdict: safe, states: 7061, transitions: 36005, depth: 31}
   - {faults: failover, verdict: safe, states: 7737, transitions: 43649, depth: 31}
@@ -170,12 +170,12 @@ consul-lock-index:
   - {faults: pause, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 14, states: 88766, transitions: 387352, depth: 59}
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 14, states: 88766, transitions: 387352, depth: 59}
   - {faults: crash, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 7, states: 798, transitions: 3162, depth: 32}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 14, states: 110522, transitions: 553769, depth: 59}
-  - {faults: loss, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 14, states: 295625, transitions: 1531909, depth: 69}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 14, states: 101344, transitions: 496268, depth: 46}
+  - {faults: loss, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 14, states: 110090, transitions: 512289, depth: 35}
   - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, applied-in-order, no-false-start, no-wrong-release], length: 13, states: 24590, transitions: 112706, depth: 48}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 133431, transitions: 705713, depth: 59}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 133431, transitions: 705713, depth: 59}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 151127, transitions: 879903, depth: 59}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 101208, transitions: 515936, depth: 38}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 101208, transitions: 515936, depth: 38}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 105410, transitions: 582582, depth: 36}
   - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 5615, transitions: 16595, depth: 49}
   - {faults: clock-jump, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 12, states: 39990, transitions: 158504, depth: 49}

@@ -144,13 +144,13 @@ etcd-shared-session:
   - {faults: pause, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 72771, transitions: 282422, depth: 48}
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 72771, transitions: 282422, depth: 48}
   - {faults: crash, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 6890, transitions: 25396, depth: 41}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 105098, transitions: 441266, depth: 47}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 100341, transitions: 414501, depth: 37}
   - {faults: loss, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 68929, transitions: 356475, depth: 51}
-  - {faults: duplicate, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 135760, transitions: 597186, depth: 51}
+  - {faults: duplicate, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 106152, transitions: 430101, depth: 33}
   - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 46035, transitions: 150904, depth: 51}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 121992, transitions: 564828, depth: 47}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 121992, transitions: 564828, depth: 47}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 121992, transitions: 564828, depth: 47}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 103991, transitions: 460141, depth: 34}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 103991, transitions: 460141, depth: 34}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 103991, transitions: 460141, depth: 34}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 42543, transitions: 161646, depth: 41}
   - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 78611, transitions: 324946, depth: 50}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 4048, transitions: 11094, depth: 40}

@@ -11,8 +11,8 @@ redlock:
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 17, states: 18229, transitions: 113920, depth: 59}
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 17, states: 18229, transitions: 113920, depth: 59}
   - {faults: renewal-stops, verdict: safe, states: 125, transitions: 529, depth: 13, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
-  - {verdict: unsafe, violated: [no-stale-write], length: 19, states: 265047, transitions: 2118762, depth: 68, seconds: 5}
-  - {faults: "pause=1,clock-jump=1,restart=1", verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 17, states: 399844, transitions: 2321884, depth: 72, note: "the three together"}
+  - {verdict: unsafe, violated: [no-stale-write], length: 19, states: 100260, transitions: 773628, depth: 28, seconds: 5}
+  - {faults: "pause=1,clock-jump=1,restart=1", verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 17, states: 109616, transitions: 612853, depth: 24, note: "the three together"}
   - {faults: none, properties: [mutual-exclusion], verdict: safe, states: 125, transitions: 529, depth: 13, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: pause=1, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion], length: 15, states: 29794, transitions: 140085, depth: 72}
   - {faults: freeze=1, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion], length: 15, states: 29794, transitions: 140085, depth: 72}
@@ -28,7 +28,7 @@ redlock:
   - {faults: restart, params: {nodes: "3"}, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 15, states: 3421, transitions: 15026, depth: 46}
   - {faults: none, params: {nodes: "7"}, verdict: safe, states: 234, transitions: 1214, depth: 15, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: none, params: {clients: "3", nodes: "3"}, verdict: safe, states: 85, transitions: 382, depth: 12, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
-  - {params: {clients: "3", nodes: "3"}, verdict: unsafe, violated: [no-stale-write], length: 17, states: 123829, transitions: 1072142, depth: 36, seconds: 1}
+  - {params: {clients: "3", nodes: "3"}, verdict: unsafe, violated: [no-stale-write], length: 17, states: 111719, transitions: 801496, depth: 21, seconds: 1}
   - {faults: pause, params: {check: none}, verdict: unsafe, violated: [no-stale-write], length: 20, states: 22087, transitions: 103109, depth: 67, note: "the keys can also expire just after the check"}
   - {faults: pause, params: {check: late-timer}, verdict: unsafe, violated: [no-stale-write], length: 20, states: 28724, transitions: 140577, depth: 72, note: "not distinguished"}
   - {faults: pause, params: {margin-sign: added}, verdict: unsafe, violated: [no-stale-write], length: 20, states: 28724, transitions: 140577, depth: 72, note: "not distinguished"}
@@ -140,15 +140,15 @@ redlock-no-release:
 redlock-late-set:
   - {verdict: safe, states: 3785, transitions: 23969, depth: 23, seconds: 0.1, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted], note: "it costs others time, not safety"}
   - {properties: [no-orphan-key], verdict: unsafe, violated: [no-orphan-key], length: 3, states: 3785, transitions: 23969, depth: 23}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 20, states: 135689, transitions: 778814, depth: 77, note: "as with the release"}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 20, states: 100476, transitions: 570046, depth: 50, note: "as with the release"}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 17, states: 92152, transitions: 610738, depth: 62}
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 17, states: 92152, transitions: 610738, depth: 62}
   - {faults: loss, verdict: safe, states: 5234, transitions: 40083, depth: 23, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: partition, verdict: safe, states: 5234, transitions: 39942, depth: 23, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 19, states: 77369, transitions: 492838, depth: 74}
-  - {faults: duplicate, verdict: unsafe, violated: [no-stale-write], length: 20, states: 187908, transitions: 1404812, depth: 77}
+  - {faults: duplicate, verdict: unsafe, violated: [no-stale-write], length: 20, states: 104127, transitions: 707088, depth: 43}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 17, states: 11949, transitions: 73767, depth: 51}
-  - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 20, states: 135689, transitions: 778814, depth: 77}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 20, states: 100476, transitions: 570046, depth: 50}
   - {faults: crash, verdict: safe, states: 3920, transitions: 25989, depth: 23, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: renewal-stops, verdict: safe, states: 3785, transitions: 23969, depth: 23, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
 
@@ -173,25 +173,25 @@ redlock-extend-reacquire:
   - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 34, states: 3844, transitions: 17328, depth: 90}
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 34, states: 3844, transitions: 17328, depth: 90}
   - {faults: crash, verdict: safe, states: 418, transitions: 2595, depth: 20, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 29, states: 114856, transitions: 673860, depth: 92}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 29, states: 100255, transitions: 581861, depth: 77}
   - {faults: duplicate, verdict: unsafe, violated: [no-stale-write], length: 30, states: 10837, transitions: 63076, depth: 91}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 27, states: 13489, transitions: 65493, depth: 73}
   - {faults: loss, verdict: safe, states: 930, transitions: 5745, depth: 20, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: partition, verdict: safe, states: 930, transitions: 5714, depth: 20, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
-  - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 27, states: 112226, transitions: 828732, depth: 85}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 27, states: 112226, transitions: 828732, depth: 85}
+  - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 27, states: 101759, transitions: 736641, depth: 72}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 27, states: 101759, transitions: 736641, depth: 72}
   - {faults: renewal-stops, verdict: safe, states: 214, transitions: 952, depth: 18, unreached: [a write is refused, second client acquires after expiry, two believers, a late write is attempted]}
 
 redlock-blind-release:
   - {verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 23, states: 8088, transitions: 36699, depth: 65, seconds: 0.2, note: "who gives up releases at nodes that said no"}
   - {faults: none, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 23, states: 8088, transitions: 36699, depth: 65}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 20, states: 149098, transitions: 740174, depth: 79}
-  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 20, states: 149098, transitions: 740174, depth: 79}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 20, states: 100140, transitions: 476845, depth: 46}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 20, states: 100140, transitions: 476845, depth: 46}
   - {faults: crash, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 23, states: 35887, transitions: 238178, depth: 65}
   - {faults: delay, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 19, states: 95646, transitions: 525018, depth: 75}
   - {faults: duplicate=1, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 20, states: 78754, transitions: 401768, depth: 80}
   - {faults: reap=1, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 17, states: 20031, transitions: 93279, depth: 66}
-  - {faults: loss, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 23, states: 128349, transitions: 1066741, depth: 76}
+  - {faults: loss, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 23, states: 103185, transitions: 820947, depth: 52}
   - {faults: partition=1, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 23, states: 32406, transitions: 178006, depth: 73}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 17, states: 23312, transitions: 143722, depth: 66}
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-wrong-release], length: 17, states: 23312, transitions: 143722, depth: 66}
