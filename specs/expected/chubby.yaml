@@ -60,7 +60,7 @@ chubby-in-store:
   - {faults: restart, verdict: safe, states: 7737, transitions: 39669, depth: 31}
   - {faults: failover, verdict: safe, states: 7737, transitions: 39669, depth: 31}
   - {faults: renewal-stops, verdict: safe, states: 352, transitions: 991, depth: 26}
-  - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 6, states: 4359, transitions: 18207, depth: 32}
+  - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 6, states: 3902, transitions: 16282, depth: 32}
   - {faults: reap, verdict: safe, states: 2156, transitions: 8101, depth: 25}
   - {faults: stale-leader, verdict: safe, answer: incomplete, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 20874, transitions: 140956, depth: 30, seconds: 0.1}
@@ -153,7 +153,7 @@ consul-check-session:
   - {faults: crash, verdict: safe, states: 129, transitions: 453, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: delay, verdict: safe, states: 5304, transitions: 25135, depth: 32}
   - {faults: loss, verdict: safe, states: 7291, transitions: 36570, depth: 36}
-  - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, applied-in-order, no-wrong-refusal, no-false-start, no-wrong-release], length: 13, states: 48606, transitions: 219218, depth: 53}
+  - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, applied-in-order, no-wrong-refusal, no-false-start, no-wrong-release], length: 13, states: 40230, transitions: 181170, depth: 53}
   - {faults: partition, verdict: safe, states: 7061, transitions: 36005, depth: 31}
   - {faults: restart, verdict: safe, states: 7061, transitions: 36005, depth: 31}
   - {faults: failover, verdict: safe, states: 7737, transitions: 43649, depth: 31}

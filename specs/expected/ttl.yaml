@@ -20,7 +20,7 @@ ttl:
   - {faults: pause, params: {guard: seal}, verdict: safe, states: 985, transitions: 2950, depth: 29}
   - {faults: pause, params: {guard: seal, workload: two-resources}, verdict: safe, states: 3228, transitions: 9661, depth: 63}
   - {faults: pause, params: {guard: seal, workload: rmw}, verdict: safe, states: 1723, transitions: 5148, depth: 35}
-  - {faults: failover, params: {guard: token-owner}, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 9362, transitions: 26482, depth: 40}
+  - {faults: failover, params: {guard: token-owner}, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 9256, transitions: 26184, depth: 40}
   - {faults: duplicate, params: {guard: in-store-sequence}, verdict: safe, states: 810, transitions: 3192, depth: 30, unreached: [two believers]}
   - {params: {guard: seal, workload: two-resources}, verdict: safe, states: 52894, transitions: 266841, depth: 60}
   - {params: {guard: seal, workload: rmw}, verdict: safe, states: 10998, transitions: 55502, depth: 38, note: "a sealed mark protects a read, too"}
@@ -35,11 +35,11 @@ ttl:
   - {faults: none, params: {guard: refuse-all}, verdict: unsafe, violated: [no-wrong-refusal], length: 5, states: 24, transitions: 52, depth: 12, note: "nothing stale gets in, and nothing else"}
   - {faults: none, params: {guard: refuse-all, workload: rmw, reads: fenced}, verdict: unsafe, violated: [no-wrong-refusal], length: 5, states: 24, transitions: 52, depth: 12, note: "refuses the read already"}
   - {faults: duplicate, properties: [no-write-after-newer-grant], verdict: unsafe, violated: [no-write-after-newer-grant], length: 10, states: 3472, transitions: 13530, depth: 41, note: "by a copy that comes late"}
-  - {faults: delay, params: {clients: "1", release: compare-client}, verdict: unsafe, violated: [no-false-start, no-wrong-release], length: 13, states: 270, transitions: 607, depth: 32, note: "one client frees its own next hold"}
+  - {faults: delay, params: {clients: "1", release: compare-client}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 20, states: 450, transitions: 1013, depth: 40, note: "one client frees its own next hold"}
   - {faults: duplicate, params: {guard: token-sequence, renewal: unchecked}, verdict: safe, states: 1124, transitions: 5009, depth: 31, unreached: [two believers], note: "a refused copy takes nothing from its holder"}
   - {params: {renewal: checked}, verdict: unsafe, violated: [no-stale-write], length: 13, states: 20706, transitions: 134156, depth: 41, note: "renewing does not replace fencing"}
-  - {faults: "pause,clock-jump,restart,failover", params: {guard: compare-version, workload: rmw}, properties: [no-lost-update], verdict: safe, states: 151557, transitions: 629505, depth: 62}
-  - {faults: "pause,delay,failover", params: {guard: compare-owner, workload: rmw}, verdict: safe, states: 53836, transitions: 217574, depth: 60}
+  - {faults: "pause,clock-jump,restart,failover", params: {guard: compare-version, workload: rmw}, properties: [no-lost-update], verdict: safe, states: 151557, transitions: 629505, depth: 63}
+  - {faults: "pause,delay,failover", params: {guard: compare-owner, workload: rmw}, verdict: safe, states: 53588, transitions: 216616, depth: 62}
   - {faults: "delay,duplicate=1", params: {guard: compare-version, workload: rmw, writes: "2"}, verdict: safe, states: 119534, transitions: 478121, depth: 71}
   - {faults: loss, params: {acquire-error: succeeds, guard: compare-version, workload: rmw}, verdict: safe, states: 30590, transitions: 102753, depth: 64, note: "it needs no lock at all"}
   - {faults: pause, params: {guard: compare-version, workload: rmw}, properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write], length: 17, states: 4027, transitions: 11977, depth: 60, note: "on data that it has read"}
@@ -56,7 +56,7 @@ ttl-fencing:
   - {faults: renewal-stops, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: safe, states: 969, transitions: 3797, depth: 24}
   - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion], length: 5, states: 181, transitions: 442, depth: 19}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 4273, transitions: 12074, depth: 40}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 4239, transitions: 11980, depth: 40}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 723, transitions: 1747, depth: 41}
   - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 723, transitions: 1747, depth: 41}
   - {faults: reap, verdict: safe, states: 158, transitions: 386, depth: 19}
@@ -73,10 +73,10 @@ ttl-fencing:
   - {params: {workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 17, states: 9438, transitions: 47823, depth: 50, note: "fenced writes do not protect an unfenced read"}
   - {params: {workload: rmw, reads: fenced}, verdict: safe, states: 7338, transitions: 37572, depth: 34}
   - {faults: duplicate, params: {writes: "2"}, verdict: unsafe, violated: [no-reverted-write, applied-in-order], length: 9, states: 4407, transitions: 17235, depth: 45, note: "an equal token is let in again"}
-  - {params: {release: blind}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 100584, transitions: 625140, depth: 46}
-  - {params: {release: two-step}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 16, states: 101468, transitions: 598788, depth: 46}
+  - {params: {release: blind}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 100240, transitions: 628615, depth: 51}
+  - {params: {release: two-step}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 16, states: 102285, transitions: 625716, depth: 52}
   - {faults: pause, params: {release: compare-client}, verdict: safe, states: 461, transitions: 1378, depth: 23}
-  - {faults: delay, params: {release: compare-client}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 23288, transitions: 100953, depth: 57, note: "a late release of an earlier hold"}
+  - {faults: delay, params: {release: compare-client}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 23288, transitions: 100953, depth: 58, note: "a late release of an earlier hold"}
   - {params: {renewal: unchecked}, verdict: unsafe, violated: [no-wrong-release], length: 9, states: 23889, transitions: 155502, depth: 29}
   - {params: {renewal: checked}, verdict: safe, states: 11955, transitions: 77793, depth: 26}
 
@@ -91,15 +91,15 @@ ttl-fencing-strict:
   - {faults: renewal-stops, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: safe, states: 969, transitions: 3797, depth: 24}
   - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion], length: 5, states: 181, transitions: 442, depth: 19}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 4311, transitions: 12370, depth: 40}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 7056, transitions: 19922, depth: 40}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 7056, transitions: 19922, depth: 40}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 4272, transitions: 12259, depth: 40}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 6978, transitions: 19700, depth: 40}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 6978, transitions: 19700, depth: 40}
   - {faults: reap, verdict: safe, states: 158, transitions: 386, depth: 19}
   - {verdict: safe, states: 2533, transitions: 13217, depth: 24, seconds: 0.1}
   - {faults: none, params: {writes: "2"}, verdict: unsafe, violated: [no-wrong-refusal], length: 7, states: 32, transitions: 68, depth: 16, note: "the second write of the holder itself is refused"}
   - {params: {workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 17, states: 9438, transitions: 47823, depth: 50}
   - {params: {workload: rmw, reads: fenced}, verdict: safe, states: 8863, transitions: 45508, depth: 35, note: "reads raise a mark of their own"}
-  - {faults: "pause,failover", properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write], length: 11, states: 34090, transitions: 124740, depth: 42}
+  - {faults: "pause,failover", properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write], length: 11, states: 33730, transitions: 123376, depth: 42}
 
 ttl-watchdog:
   - {faults: none, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
@@ -133,10 +133,10 @@ ttl-in-store:
   - {faults: duplicate, verdict: unsafe, violated: [applied-in-order], length: 7, states: 1400, transitions: 5456, depth: 32, note: "a copy comes while the lock is still held"}
   - {faults: renewal-stops, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: safe, states: 1258, transitions: 4837, depth: 28}
-  - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 5, states: 476, transitions: 1138, depth: 26}
-  - {faults: restart, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 2148, transitions: 6027, depth: 26}
-  - {faults: failover, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 674, transitions: 1584, depth: 29, note: "the service refuses a holder that it has forgotten"}
-  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 674, transitions: 1584, depth: 29}
+  - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 5, states: 421, transitions: 1004, depth: 26}
+  - {faults: restart, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 1973, transitions: 5498, depth: 26}
+  - {faults: failover, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 609, transitions: 1430, depth: 29, note: "the service refuses a holder that it has forgotten"}
+  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 609, transitions: 1430, depth: 29}
   - {faults: reap, verdict: safe, states: 215, transitions: 503, depth: 22, note: "whoever deletes the key, late writes stay out"}
   - {faults: pause, params: {workload: two-resources}, verdict: safe, states: 2187, transitions: 6408, depth: 41, note: "lock and both resources in one store"}
   - {params: {workload: rmw}, verdict: safe, states: 5045, transitions: 25662, depth: 31, note: "a read needs no token"}
@@ -172,12 +172,12 @@ ttl-fencing-failover:
   - {faults: renewal-stops, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: safe, states: 969, transitions: 3797, depth: 24}
   - {faults: clock-jump, verdict: safe, states: 181, transitions: 442, depth: 19, unreached: [second client acquires after expiry]}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write], length: 11, states: 4273, transitions: 12074, depth: 40}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write], length: 11, states: 4239, transitions: 11980, depth: 40}
   - {faults: reap, verdict: safe, states: 158, transitions: 386, depth: 19}
   - {properties: [grant-exclusion, tokens-increase], verdict: unsafe, violated: [grant-exclusion, tokens-increase], length: 5, states: 723, transitions: 1747, depth: 41, note: "the service grants twice, with one token"}
 
 ttl-fencing-restart:
-  - {verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 11, states: 4273, transitions: 12074, depth: 40, seconds: 0.1}
+  - {verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 11, states: 4239, transitions: 11980, depth: 40, seconds: 0.1}
   - {faults: restart=1, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 11, states: 823, transitions: 1779, depth: 32, note: "one is enough"}
   - {faults: none, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: pause, verdict: safe, states: 461, transitions: 1378, depth: 23}
@@ -205,7 +205,7 @@ ttl-second-command:
   - {faults: renewal-stops, verdict: safe, states: 30, transitions: 60, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 17, states: 12587, transitions: 49254, depth: 65}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 2068, transitions: 5097, depth: 58}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 11750, transitions: 38220, depth: 55}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 11701, transitions: 38081, depth: 55}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 5242, transitions: 12707, depth: 70}
   - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 5242, transitions: 12707, depth: 70}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 2038, transitions: 5023, depth: 58}
@@ -221,10 +221,10 @@ ttl-snowflake:
   - {faults: duplicate, verdict: unsafe, violated: [tokens-increase, applied-in-order, no-wrong-refusal], length: 11, states: 11256, transitions: 46740, depth: 52}
   - {faults: renewal-stops, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 91, transitions: 202, depth: 30}
   - {faults: partition, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 5786, transitions: 23498, depth: 44}
-  - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 17110, transitions: 63444, depth: 47}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8113, transitions: 26713, depth: 50}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8113, transitions: 26713, depth: 50}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8113, transitions: 26713, depth: 50}
+  - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 16925, transitions: 62766, depth: 47}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8079, transitions: 26621, depth: 50}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8079, transitions: 26621, depth: 50}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8079, transitions: 26621, depth: 50}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 8530, transitions: 28730, depth: 50}
   - {faults: none, params: {ticks: short}, verdict: safe, states: 26, transitions: 56, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused], note: "no two ids in one tick"}
   - {faults: clock-jump, params: {service: etcd, ticks: short}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 12, states: 150, transitions: 450, depth: 28, note: "the clocks of the generators differ"}
@@ -247,7 +247,7 @@ ttl-two-resources:
   - {faults: renewal-stops, verdict: safe, states: 30, transitions: 60, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: unsafe, violated: [no-cross-resource-stale-write], length: 15, states: 3498, transitions: 13995, depth: 48}
   - {faults: clock-jump, verdict: unsafe, violated: [no-cross-resource-stale-write, grant-exclusion], length: 13, states: 606, transitions: 1491, depth: 40}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-cross-resource-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 18518, transitions: 51115, depth: 48}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-cross-resource-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 18476, transitions: 51001, depth: 48}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, no-cross-resource-stale-write, grant-exclusion, tokens-increase], length: 11, states: 3239, transitions: 7915, depth: 51}
   - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, no-cross-resource-stale-write, grant-exclusion, tokens-increase], length: 11, states: 3239, transitions: 7915, depth: 51}
   - {faults: reap, verdict: unsafe, violated: [no-cross-resource-stale-write], length: 13, states: 567, transitions: 1395, depth: 40}
@@ -266,7 +266,7 @@ ttl-borrowed-token:
   - {faults: renewal-stops, verdict: safe, states: 30, transitions: 60, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, verdict: unsafe, violated: [no-stale-write], length: 17, states: 5822, transitions: 22742, depth: 51}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 15, states: 981, transitions: 2421, depth: 43}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 18969, transitions: 51240, depth: 52}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 15, states: 18921, transitions: 51114, depth: 52}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 15, states: 1403, transitions: 3431, depth: 53}
   - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 15, states: 1403, transitions: 3431, depth: 53}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 15, states: 950, transitions: 2345, depth: 43}
